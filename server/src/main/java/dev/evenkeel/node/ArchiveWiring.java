@@ -1,6 +1,5 @@
 package dev.evenkeel.node;
 
-import java.util.function.Consumer;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -30,7 +29,6 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.backup.RestorableTimes;
-import dev.evenkeel.frontend.format.TextFormats;
 import dev.evenkeel.node.directory.ScratchDirectory;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Environment;
@@ -70,10 +68,10 @@ import dev.evenkeel.service.backup.HeldSnapshots;
 import dev.evenkeel.service.backup.Preloader;
 import dev.evenkeel.service.backup.RestoreCoordinator;
 import dev.evenkeel.service.transfer.ImportErrors;
-import dev.evenkeel.service.transfer.TransferWorker;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -392,7 +390,8 @@ final class ArchiveWiring {
       Lifecycle lifecycle,
       Telemetry telemetry,
       Autoadmin autoadmin,
-      TransferStore transfers, Consumer<ArchiveContext> startTransfers,
+      TransferStore transfers,
+      Consumer<ArchiveContext> startTransfers,
       ScheduleRunner schedules,
       Supplier<String> keyProblem,
       RecoveryPoint point) {

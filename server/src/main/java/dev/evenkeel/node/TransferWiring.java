@@ -1,28 +1,29 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.data.model.Table;
-import dev.evenkeel.cluster.router.RequestRouter;
-import dev.evenkeel.frontend.api.transfer.TransferOperations;
-import dev.evenkeel.service.archive.ArchiveContext;
-import dev.evenkeel.service.transfer.TransferWorker;
-import dev.evenkeel.control.jobs.BulkPutGuard;
-import dev.evenkeel.frontend.api.capacity.TableAdmission;
-import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.service.transfer.BulkContext;
-import java.util.List;
-import dev.evenkeel.frontend.api.table.TableService;
-import dev.evenkeel.frontend.api.backup.BackupOperations;
-import java.util.function.Consumer;
-import dev.evenkeel.cluster.catalogue.TransferStore;
-import java.util.Map;
-import dev.evenkeel.frontend.api.table.PolicyRules;
-import org.jspecify.annotations.Nullable;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.TransferStore;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.control.jobs.BulkPutGuard;
 import dev.evenkeel.control.membership.CopyGuard;
-import dev.evenkeel.platform.environment.Bucket;
-import dev.evenkeel.frontend.format.TextFormats;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.backup.BackupOperations;
+import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.frontend.api.table.PolicyRules;
+import dev.evenkeel.frontend.api.table.TableService;
+import dev.evenkeel.frontend.api.transfer.TransferOperations;
 import dev.evenkeel.frontend.api.transfer.TransferRequests;
+import dev.evenkeel.frontend.format.TextFormats;
+import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.transfer.BulkContext;
+import dev.evenkeel.service.transfer.TransferWorker;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /// Connects exports, imports and bulk puts to the rest of a process.
 final class TransferWiring {
   private final TransferStore transfers;
@@ -38,7 +39,8 @@ final class TransferWiring {
   }
 
   /// Returns what starts the tasks of a process that stores replicas.
-  Consumer<ArchiveContext> worker(TaskRunner runner, Bucket.Resolver buckets, RequestRouter router, TableAdmission admission) {
+  Consumer<ArchiveContext> worker(
+      TaskRunner runner, Bucket.Resolver buckets, RequestRouter router, TableAdmission admission) {
     BulkContext bulk = new BulkContext(router, new Admission(admission), guard::check);
     return archive -> {
       guard.start(runner);
@@ -69,7 +71,8 @@ final class TransferWiring {
     return TransferOperations.of(
         tables,
         policies,
-        new TransferRequests(transfers, buckets, version, archive, tables.ids(), tables.imitation()),
+        new TransferRequests(
+            transfers, buckets, version, archive, tables.ids(), tables.imitation()),
         archiving == null ? null : archiving.importErrors(),
         guard::check);
   }

@@ -81,8 +81,6 @@ import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.frontend.api.table.TableWaiter;
-import dev.evenkeel.frontend.api.transfer.TransferOperations;
-import dev.evenkeel.frontend.api.transfer.TransferRequests;
 import dev.evenkeel.frontend.auth.KeyEscrow;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.frontend.iam.PolicyWarnings;
@@ -205,7 +203,7 @@ final class Wiring {
     this.scrubs = new ScrubStore(system, catalogue);
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
     this.iam = newIam();
-    
+
     this.archiving = options.archive() == null ? null : newArchiving(options.archive());
     if (archiving != null) {
       lifecycle.add(archiving.readers());
@@ -224,7 +222,9 @@ final class Wiring {
                 archived(archive -> archive::awaitEnd),
                 testing::holds));
     this.triggers = newTriggers();
-    this.transfers = new TransferWiring(new TransferStore(system, options.retention().tokens()), triggers.context().identity());
+    this.transfers =
+        new TransferWiring(
+            new TransferStore(system, options.retention().tokens()), triggers.context().identity());
   }
 
   private ArchiveWiring newArchiving(ArchiveWiring.Options archive) {
@@ -481,7 +481,8 @@ final class Wiring {
             new BackfillJobs(catalogue),
             autoadmin.splits(),
             autoadmin.backups(),
-            transfers.store(), scrub),
+            transfers.store(),
+            scrub),
         archived(archive ->
             archive.restorer(
                 autoadmin,
@@ -594,7 +595,8 @@ final class Wiring {
     control.addAll(
         ReplicaAutoScaling.operations(tables.tables(), global.tables().scaling(), tasks));
     control.addAll(BackupOperations.of(tables, backupArchive()));
-    control.addAll(transfers.operations(tables, policies, startupState.version(), archiving, backupArchive()));
+    control.addAll(
+        transfers.operations(tables, policies, startupState.version(), archiving, backupArchive()));
     control.addAll(
         TriggerOperations.of(
             triggers, iam.authorizer(), startupState.version(), tables.ids()::table));
@@ -707,7 +709,10 @@ final class Wiring {
                     scheduler,
                     lifecycle,
                     options.telemetry(),
-                    autoadmin, transfers.store(), transfers.worker(runner, buckets(), router, admission), schedules,
+                    autoadmin,
+                    transfers.store(),
+                    transfers.worker(runner, buckets(), router, admission),
+                    schedules,
                     options.encryption()::problem,
                     point);
     if (archiving != null) {

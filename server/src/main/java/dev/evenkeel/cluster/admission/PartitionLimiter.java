@@ -36,7 +36,11 @@ public final class PartitionLimiter {
   }
 
   private record Sides(
-      Side reads, Side writes, LongAdder followerWrites, LongAdder bulkWrites, LoadShedder.Tenant tenant) {}
+      Side reads,
+      Side writes,
+      LongAdder followerWrites,
+      LongAdder bulkWrites,
+      LoadShedder.Tenant tenant) {}
 
   /// The bucket and demand counter for either reads or writes.
   private static final class Side {
@@ -61,7 +65,9 @@ public final class PartitionLimiter {
           new Sides(
               new Side(READS, node.burstSeconds(), now),
               new Side(WRITES, node.burstSeconds(), now),
-              new LongAdder(), new LongAdder(), node.loadShedder().tenant(owner));
+              new LongAdder(),
+              new LongAdder(),
+              node.loadShedder().tenant(owner));
       sides = owner == 0 ? null : known;
     }
     return known;
@@ -129,7 +135,9 @@ public final class PartitionLimiter {
 
   public void recordWrite(long halves) {
     if (node.isClientTable(table)) {
-      record(sides(), sides().writes, sides().writes.demand, halves); } }
+      record(sides(), sides().writes, sides().writes.demand, halves);
+    }
+  }
 
   public void recordBulkWrite(long halves) {
     if (node.isClientTable(table)) {

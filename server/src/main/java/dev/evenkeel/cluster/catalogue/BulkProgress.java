@@ -2,6 +2,7 @@ package dev.evenkeel.cluster.catalogue;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /// The checkpoint of a bulk put. Its records are numbered from 0 across all objects, and
 /// `Counts.items` is the number of the first one that may still have to be written.
 ///

@@ -91,7 +91,8 @@ public record Transfer(
   }
 
   /// Where a bulk put reports the items that it has not written, and which of them.
-  public record Output(String bucket, String prefix, boolean hasErrors, boolean hasConditionFailures) {}
+  public record Output(
+      String bucket, String prefix, boolean hasErrors, boolean hasConditionFailures) {}
 
   public boolean isBulkPut() {
     return spec instanceof BulkPut;

@@ -112,7 +112,9 @@ final class TransferItem {
         item.text("fingerprint"),
         item.has("export")
             ? export(ItemFields.of(item.value("export")))
-            : item.has("import") ? source(ItemFields.of(item.value("import"))) : bulkPut(ItemFields.of(item.value("bulk-put"))),
+            : item.has("import")
+                ? source(ItemFields.of(item.value("import")))
+                : bulkPut(ItemFields.of(item.value("bulk-put"))),
         item.number("started"),
         new TransferState(
             TransferState.Stage.valueOf(item.text("stage")),
@@ -126,13 +128,17 @@ final class TransferItem {
                 item.text("firstError")),
             item.optional("problem", problem -> problem(ItemFields.of(problem))),
             item.optional("end", end -> end(ItemFields.of(end))),
-   item.has("bulk") ? bulk(ItemFields.of(item.value("bulk"))) : BulkProgress.NONE));
+            item.has("bulk") ? bulk(ItemFields.of(item.value("bulk"))) : BulkProgress.NONE));
   }
 
   private static Transfer.BulkPut bulkPut(ItemFields spec) {
     return new Transfer.BulkPut(
         source(spec),
-        new Transfer.Output(spec.text("outputBucket"), spec.text("outputPrefix"), spec.bool("reportsErrors"), spec.bool("reportsConditions")),
+        new Transfer.Output(
+            spec.text("outputBucket"),
+            spec.text("outputPrefix"),
+            spec.bool("reportsErrors"),
+            spec.bool("reportsConditions")),
         spec.number("units"));
   }
 

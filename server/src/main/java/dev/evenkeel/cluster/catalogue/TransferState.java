@@ -18,7 +18,8 @@ public record TransferState(
     List<Claim> claims,
     Counts counts,
     @Nullable Problem problem,
-    @Nullable End end, BulkProgress bulk) {
+    @Nullable End end,
+    BulkProgress bulk) {
   public static final int SHARES_MAX = 256;
 
   /// Stored by name.
@@ -29,10 +30,10 @@ public record TransferState(
     LIST,
     READ,
     MERGE,
- LOAD,
- PUT,
- FENCE
- }
+    LOAD,
+    PUT,
+    FENCE
+  }
 
   /// The names are those of the API.
   public enum Status {
@@ -64,7 +65,8 @@ public record TransferState(
   }
 
   public static TransferState first(Stage stage) {
-    return new TransferState(stage, 1, List.of(), List.of(), Counts.NONE, null, null, BulkProgress.NONE);
+    return new TransferState(
+        stage, 1, List.of(), List.of(), Counts.NONE, null, null, BulkProgress.NONE);
   }
 
   public @Nullable Claim claim(int share) {
@@ -82,7 +84,9 @@ public record TransferState(
         done,
         Stream.concat(claimsWithout(claim.share).stream(), Stream.of(claim)).toList(),
         counts,
-        problem, end, bulk);
+        problem,
+        end,
+        bulk);
   }
 
   public TransferState with(Problem next) {
@@ -98,18 +102,23 @@ public record TransferState(
   /// Completes an open share, and begins the next stage if it was the last one.
   public TransferState completing(int share, Counts added, Stage next, int nextShares) {
     return done.size() + 1 == shares
-        ? new TransferState(next, nextShares, List.of(), List.of(), counts.plus(added), null, null, bulk)
+        ? new TransferState(
+            next, nextShares, List.of(), List.of(), counts.plus(added), null, null, bulk)
         : new TransferState(
             stage,
             shares,
             Stream.concat(done.stream(), Stream.of(share)).toList(),
             claimsWithout(share),
-            counts.plus(added), null, null, bulk);
+            counts.plus(added),
+            null,
+            null,
+            bulk);
   }
 
   /// Stores the checkpoint of a bulk put. Progress ends any period of failures.
   public TransferState with(Counts total, BulkProgress next) {
-    return new TransferState(stage, shares, done, claims, total, total.items > counts.items ? null : problem, end, next);
+    return new TransferState(
+        stage, shares, done, claims, total, total.items > counts.items ? null : problem, end, next);
   }
 
   /// Begins the last stage of a bulk put. Only a cancellation replaces an earlier result.

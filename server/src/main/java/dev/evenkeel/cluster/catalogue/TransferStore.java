@@ -163,7 +163,9 @@ public final class TransferStore implements JobSource {
             new JobStatus.Amount(
                 meter(transfer),
                 (double) state.done().size() / Math.max(1, state.shares()),
-                state.stage() == TransferState.Stage.MERGE ? state.counts().bytes() : state.bulk().totalBytes(),
+                state.stage() == TransferState.Stage.MERGE
+                    ? state.counts().bytes()
+                    : state.bulk().totalBytes(),
                 state.stage() == TransferState.Stage.WRITE ? transfer.table() : 0))
         .withProgress(state.done().size(), state.shares())
         .withProblem(

@@ -1,10 +1,11 @@
 package dev.evenkeel.cluster.message;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import org.jspecify.annotations.Nullable;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /// A partition's progress in its table's latest bulk put. It is stored as an item, in the same log
 /// entry as the writes, and the children of a split inherit it. Since cluster version 6.
 ///

@@ -1,14 +1,15 @@
 package dev.evenkeel.control.jobs;
 
-import dev.evenkeel.platform.task.BackgroundTask;
-import dev.evenkeel.cluster.catalogue.TransferState;
-import dev.evenkeel.control.membership.CopyGuard;
 import dev.evenkeel.cluster.catalogue.Transfer;
-import dev.evenkeel.data.model.ApiException;
-import java.util.stream.Stream;
-import java.time.Duration;
-import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferStore;
+import dev.evenkeel.control.membership.CopyGuard;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
+import java.time.Duration;
+import java.util.stream.Stream;
+
 /// Cancels the running bulk puts in a cluster that was recovered, copied or put back. A copy would
 /// write to the original's output bucket, and a recovery may have lost items before the checkpoint.
 /// Thread-safe.

@@ -52,7 +52,7 @@ public final class CrashPauses {
       case "export" -> List.of(Work.EXPORT, Work.REPLAY);
       case "import" -> List.of(Work.IMPORT, Work.RESTORE);
       case "bulk-put" -> List.of(Work.IMPORT);
- case "backfill" -> List.of(Work.INDEX_BACKFILL);
+      case "backfill" -> List.of(Work.INDEX_BACKFILL);
       case "scrub" -> List.of(Work.SCRUB, Work.REPLAY);
       default -> List.of();
     };

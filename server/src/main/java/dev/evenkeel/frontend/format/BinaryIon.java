@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.format;
 
 import com.amazon.ion.IonReader;
 import com.amazon.ion.system.IonReaderBuilder;
-import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.text.BulkInputStream;
 import dev.evenkeel.data.text.SizeLimits;

@@ -1,13 +1,14 @@
 package dev.evenkeel.frontend.format;
 
-import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.service.transfer.ItemFormats;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
 import java.util.LinkedHashMap;
-import dev.evenkeel.data.model.AttributeValue;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /// A parsed record of an input object.
 ///
 /// @param condition null if the record has only the item
@@ -32,7 +33,8 @@ record ItemRecord(BinaryItem item, Transfer.@Nullable Filter condition) {
         case AttributeValue.S(var text) when name.equals(EXPRESSION) -> expression = text;
         case AttributeValue.M(var map) when name.equals(VALUES) -> values = BinaryItem.of(map);
         case AttributeValue.M(var map)
-            when name.equals(NAMES) && map.values().stream().allMatch(AttributeValue.S.class::isInstance) ->
+            when name.equals(NAMES)
+                && map.values().stream().allMatch(AttributeValue.S.class::isInstance) ->
             map.forEach((key, value) -> names.put(key, ((AttributeValue.S) value).value()));
         default -> {
           return null;

@@ -1,10 +1,5 @@
 package dev.evenkeel.frontend.format;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import java.util.SequencedMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.codec.BinaryItem;
@@ -15,7 +10,12 @@ import dev.evenkeel.frontend.api.wire.Json;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.service.transfer.ItemFormats;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -56,7 +56,10 @@ final class JsonLines {
             .string("inputSourceArn", failure.source())
             .number("itemIndex", failure.index())
             .end()
-            .strings("errorMessages", List.of(Objects.requireNonNullElse(failure.error(), "The conditional request failed")));
+            .strings(
+                "errorMessages",
+                List.of(
+                    Objects.requireNonNullElse(failure.error(), "The conditional request failed")));
     if (failure.item() != null) {
       out.object("newImage").name("Item").item(failure.item()).end();
     }
@@ -68,12 +71,12 @@ final class JsonLines {
 
   /// @throws ApiException if the record is malformed
   static List<ItemRecord> parse(String record) {
- List<ItemRecord> items = new ArrayList<>(1);
+    List<ItemRecord> items = new ArrayList<>(1);
     try (JsonParser parser = Json.parser(record.getBytes(UTF_8))) {
       while (parser.nextToken() != null) {
         items.add(record(parser));
-}
-} catch (JacksonException e) {
+      }
+    } catch (JacksonException e) {
       throw ApiException.validation(
           "invalid JSON: " + e.getOriginalMessage().replaceFirst("(?s) \\([^(]*\\[Source.*", ""));
     } catch (ApiException e) {
@@ -83,7 +86,6 @@ final class JsonLines {
     }
     return items;
   }
-
 
   private static ItemRecord record(JsonParser parser) {
     require(parser.currentToken() == JsonToken.START_OBJECT);

@@ -83,7 +83,7 @@ public final class TextFormats implements ItemFormats {
       for (TextRecord record = records.next(); record != null; record = records.next()) {
         line = cursor.line();
         for (ItemRecord item : parse(record, parser, sink)) {
- item.sendTo(sink, record.line());
+          item.sendTo(sink, record.line());
         }
       }
     } catch (MalformedException | SyntaxException e) {

@@ -1,17 +1,18 @@
 package dev.evenkeel.replication.partition;
 
-import java.util.Collections;
-import dev.evenkeel.data.codec.StoredKeys;
-import java.util.ArrayList;
+import dev.evenkeel.cluster.message.BulkPosition;
 import dev.evenkeel.cluster.message.ItemWrite;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.cluster.message.BulkPosition;
-import java.util.List;
+import dev.evenkeel.data.codec.StoredKeys;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /// One attempt to evaluate a [Request.BulkPut].
 ///
 /// A response can be lost, and a repeated request cannot tell what happened to the records below

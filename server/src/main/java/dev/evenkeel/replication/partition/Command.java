@@ -242,7 +242,6 @@ public record Command(
     return out.putInt(bytes.length).put(bytes);
   }
 
-
   /// Whether the command ends with the position of a bulk put.
   public boolean isOfBulkPut() {
     return !mutations.isEmpty()

@@ -24,7 +24,7 @@ final class Entries {
   /// @param bytesMax the most that the change adds
   CommandBuilder next(long bytesMax) {
     if (isFull(builder, bytesMax)) {
-all.add(builder.entry(micros()));
+      all.add(builder.entry(micros()));
       builder = builder.next();
     }
     return builder;

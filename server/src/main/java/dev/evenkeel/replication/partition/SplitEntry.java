@@ -79,9 +79,9 @@ public record SplitEntry(
     return List.of(left, all.plus(left.negated()));
   }
 
-  /// Copies the parent's per-group state to the children: its schema, active stream, index
-  /// and bulk put positions and transaction epoch. The parent keeps its own copy for consumers that still need
-  /// its change records, and its stream ends.
+  /// Copies the parent's per-group state to the children: its schema, active stream, index and bulk
+  /// put positions and transaction epoch. The parent keeps its own copy for consumers that still
+  /// need its change records, and its stream ends.
   ///
   /// @param store must contain all entries before the split
   /// @param slot the slot of the split entry

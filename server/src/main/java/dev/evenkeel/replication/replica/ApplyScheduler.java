@@ -95,7 +95,7 @@ final class ApplyScheduler {
       stalls = 0;
       backlog.close();
       boolean isOfClient = applier.hasClientWrites();
- long halves = applier.takeHalves();
+      long halves = applier.takeHalves();
       if (halves > 0 && !replica.participant().leads() && isCaughtUp()) {
         replica.limiter().recordFollowerWrite(halves, isOfClient);
       }

@@ -143,7 +143,7 @@ final class Writes {
       return switch (change) {
         case Request.BatchWrite batch -> batch.isBulkLoad() ? LOAD : ITEMS;
         case Request.BulkPut _ -> BULK;
- case Request.Prepare prepare when Growth.storesNothing(prepare.actions()) -> DELETES;
+        case Request.Prepare prepare when Growth.storesNothing(prepare.actions()) -> DELETES;
         case Request.Transact transact when Growth.storesNothing(transact.actions()) -> DELETES;
         case Request.Write _, Request.Prepare _, Request.Transact _ -> ITEMS;
         case Request.ApplyIndexBatch(_, var batch)
@@ -234,7 +234,7 @@ final class Writes {
           replica.limiter().mayLoad() ? null : throttled();
       case Request.BatchWrite batch -> throttleWrites(batch.writes());
       case Request.BulkPut put -> throttleWrites(put.writes());
-case Request.ApplyIndexBatch(_, var batch) -> {
+      case Request.ApplyIndexBatch(_, var batch) -> {
         countEntries(batch);
         yield null;
       }

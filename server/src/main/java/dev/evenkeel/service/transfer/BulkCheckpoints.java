@@ -1,16 +1,17 @@
 package dev.evenkeel.service.transfer;
 
-import java.util.List;
-import java.io.IOException;
-import java.util.Locale;
-import java.io.OutputStream;
 import dev.evenkeel.cluster.catalogue.BulkProgress;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.cluster.catalogue.TransferState;
-import java.io.ByteArrayOutputStream;
-import dev.evenkeel.platform.environment.Bucket;
-import java.util.stream.Stream;
 import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.cluster.catalogue.TransferState;
+import dev.evenkeel.platform.environment.Bucket;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// Records the progress of one attempt at a bulk put, and reports the records that it does not
 /// write. Not thread-safe. Methods block.
 final class BulkCheckpoints {
@@ -49,27 +50,38 @@ final class BulkCheckpoints {
   }
 
   void save(BulkRecord.Place open, List<BulkRecord.Failure> failures) throws IOException {
-    List<BulkRecord.Failure> errors = failures.stream().filter(each -> each.error() != null).toList();
+    List<BulkRecord.Failure> errors =
+        failures.stream().filter(each -> each.error() != null).toList();
     if (output.hasErrors()) {
       report("errors", errors);
     }
     if (output.hasConditionFailures()) {
-      report("condition-check-failures", failures.stream().filter(each -> each.error() == null).toList());
+      report(
+          "condition-check-failures",
+          failures.stream().filter(each -> each.error() == null).toList());
     }
     List<Long> failed =
-        Stream.concat(saved.bulk().failed().stream(), failures.stream().map(each -> each.place().number()))
+        Stream.concat(
+                saved.bulk().failed().stream(),
+                failures.stream().map(each -> each.place().number()))
             .filter(number -> number >= open.number())
             .sorted()
             .toList();
     BulkProgress progress = saved.bulk().at(open.object(), open.index(), failed);
     TransferState.Counts counts =
-        new TransferState.Counts(open.number(), open.bytes(), saved.counts().errors() + errors.size(), "");
+        new TransferState.Counts(
+            open.number(), open.bytes(), saved.counts().errors() + errors.size(), "");
     TransferState before = saved;
     @Nullable TransferState next =
-        share.archive().transfers()
+        share
+            .archive()
+            .transfers()
             .change(
                 share.transfer().id(),
-                state -> isOwn(state, before.counts(), before.bulk()) ? state.with(counts, progress) : state);
+                state ->
+                    isOwn(state, before.counts(), before.bulk())
+                        ? state.with(counts, progress)
+                        : state);
     if (next == null || !isOwn(next, counts, progress)) {
       throw new DeposedException();
     }
@@ -94,8 +106,17 @@ final class BulkCheckpoints {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     try (OutputStream out = new FastGzip(compressed)) {
       for (BulkRecord.Failure each : failures) {
-        String source = "arn:aws:s3:::" + share.transfer().spec().bucket() + "/" + objects.get(each.place().object()).key();
-        out.write(share.formats().line(new ItemFormats.Failure(source, each.place().index(), each.error(), each.item(), each.before())));
+        String source =
+            "arn:aws:s3:::"
+                + share.transfer().spec().bucket()
+                + "/"
+                + objects.get(each.place().object()).key();
+        out.write(
+            share
+                .formats()
+                .line(
+                    new ItemFormats.Failure(
+                        source, each.place().index(), each.error(), each.item(), each.before())));
       }
     }
     String prefix = output.prefix();

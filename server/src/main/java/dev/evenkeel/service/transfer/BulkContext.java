@@ -3,10 +3,11 @@ package dev.evenkeel.service.transfer;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
-import java.util.function.BooleanSupplier;
 import dev.evenkeel.data.model.Table;
-import java.util.concurrent.CompletableFuture;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
 /// What bulk puts need besides the archive.
 ///
 /// @param isOriginal whether this process knows that its cluster is not a copy. It blocks, and

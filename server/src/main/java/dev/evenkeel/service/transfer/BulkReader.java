@@ -1,29 +1,30 @@
 package dev.evenkeel.service.transfer;
 
-import dev.evenkeel.cluster.catalogue.TransferState;
-import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.cluster.catalogue.BulkProgress;
 import dev.evenkeel.cluster.catalogue.Transfer;
-import dev.evenkeel.data.model.ApiException;
-import java.util.Optional;
-import dev.evenkeel.data.model.Table;
-import dev.evenkeel.data.expression.KeyAttributes;
-import java.io.IOException;
+import dev.evenkeel.cluster.catalogue.TransferState;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.Condition;
-import java.util.Set;
+import dev.evenkeel.data.expression.ExpressionScope;
 import dev.evenkeel.data.expression.Expressions;
+import dev.evenkeel.data.expression.KeyAttributes;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.service.transfer.BulkRecord.Place;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import dev.evenkeel.data.model.AttributeValue.Bytes;
-import dev.evenkeel.service.transfer.BulkRecord.Place;
 import java.util.Map;
-import dev.evenkeel.data.model.Limits;
-import dev.evenkeel.cluster.message.Request;
-import dev.evenkeel.cluster.catalogue.BulkProgress;
-import java.util.ArrayList;
-import dev.evenkeel.cluster.message.ItemWrite;
-import dev.evenkeel.data.expression.ExpressionScope;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+
 /// Parses the objects of a bulk put from its checkpoint on, and passes them on in rounds of bounded
 /// size. Not thread-safe. Methods block.
 final class BulkReader implements ItemFormats.Sink {
@@ -53,7 +54,11 @@ final class BulkReader implements ItemFormats.Sink {
   private long index;
   private long bytes;
 
-  BulkReader(Share share, Table table, TransferState state, ArchivedItems.Receiver<BulkRecord.Round> receiver) {
+  BulkReader(
+      Share share,
+      Table table,
+      TransferState state,
+      ArchivedItems.Receiver<BulkRecord.Round> receiver) {
     this.share = share;
     this.spec = ((Transfer.BulkPut) share.transfer().spec()).input();
     this.table = table;
@@ -117,11 +122,14 @@ final class BulkReader implements ItemFormats.Sink {
       // The global indexes may change, so the partitions check their keys.
       ObjectReader.validate(table.schema(), List.of(), item);
       ItemWrite put = ItemWrite.of(table.schema(), item, new ItemWrite.Change.Put(item));
-      ItemWrite write = new ItemWrite(put.table(), put.partition(), put.sort(), bind(condition), put.change());
+      ItemWrite write =
+          new ItemWrite(put.table(), put.partition(), put.sort(), bind(condition), put.change());
       records.add(new BulkRecord(place, write, new Bytes(write.storedKey())));
     } catch (ApiException e) {
       String reason = ObjectReader.shown(String.valueOf(e.getMessage()));
-      invalid.add(new BulkRecord.Failure(place, reason, item.weight() > Limits.ITEM_BYTES_MAX ? null : item, null));
+      invalid.add(
+          new BulkRecord.Failure(
+              place, reason, item.weight() > Limits.ITEM_BYTES_MAX ? null : item, null));
     }
     onAdded(item.bytes().length);
   }
@@ -136,13 +144,15 @@ final class BulkReader implements ItemFormats.Sink {
       return null;
     }
     long placeholderBytes =
-        filter.values().bytes().length + filter.names().values().stream().mapToLong(String::length).sum();
+        filter.values().bytes().length
+            + filter.names().values().stream().mapToLong(String::length).sum();
     if (placeholderBytes > ROUND_BYTES) {
       throw ApiException.validation("the names and values of a condition exceed 1 MB");
     }
     @Nullable Map<String, String> names = filter.names().isEmpty() ? null : filter.names();
     ExpressionScope.checkNames(names);
-    ExpressionScope scope = ExpressionScope.ofRequest(names, filter.values().count() == 0 ? null : filter.values());
+    ExpressionScope scope =
+        ExpressionScope.ofRequest(names, filter.values().count() == 0 ? null : filter.values());
     Condition condition = expressions.condition(text, scope);
     scope.checkAllUsed();
     KeyAttributes.requireScalars(condition, table.schema().keys(), table.schema().indexKeys());
@@ -154,7 +164,9 @@ final class BulkReader implements ItemFormats.Sink {
   public void reject(long line, String reason) throws IOException {
     @Nullable Place place = advance();
     if (place != null) {
-      invalid.add(new BulkRecord.Failure(place, ObjectReader.shown("line " + line + ": " + reason), null, null));
+      invalid.add(
+          new BulkRecord.Failure(
+              place, ObjectReader.shown("line " + line + ": " + reason), null, null));
       onAdded(0);
     }
   }
@@ -177,7 +189,8 @@ final class BulkReader implements ItemFormats.Sink {
   }
 
   private void flush() throws IOException {
-    receiver.accept(new BulkRecord.Round(records, invalid, new Place(number, object, index, bytes)));
+    receiver.accept(
+        new BulkRecord.Round(records, invalid, new Place(number, object, index, bytes)));
     records = new ArrayList<>();
     invalid = new ArrayList<>();
     roundBytes = 0;

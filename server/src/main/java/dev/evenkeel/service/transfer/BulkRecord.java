@@ -1,11 +1,12 @@
 package dev.evenkeel.service.transfer;
 
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Capacity;
 import java.util.List;
-import dev.evenkeel.data.model.AttributeValue.Bytes;
-import dev.evenkeel.cluster.message.ItemWrite;
 import org.jspecify.annotations.Nullable;
-import dev.evenkeel.data.codec.BinaryItem;
+
 /// A record of a bulk put's input.
 ///
 /// @param key the item's stored key
@@ -19,7 +20,11 @@ record BulkRecord(Place place, ItemWrite write, Bytes key) {
   record Place(long number, int object, long index, long bytes) {}
 
   /// A record that is not written. See [ItemFormats.Failure].
-  record Failure(Place place, @Nullable String error, @Nullable BinaryItem item, @Nullable BinaryItem before) {}
+  record Failure(
+      Place place,
+      @Nullable String error,
+      @Nullable BinaryItem item,
+      @Nullable BinaryItem before) {}
 
   /// Consecutive records, which are written before any later ones.
   ///

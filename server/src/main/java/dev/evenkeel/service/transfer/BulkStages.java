@@ -1,38 +1,40 @@
 package dev.evenkeel.service.transfer;
 
-import java.util.List;
-import java.util.Optional;
-import java.io.IOException;
-import java.util.Set;
-import java.util.HashSet;
-import dev.evenkeel.data.codec.WireWriter;
-import dev.evenkeel.service.archive.ChunkedObject;
-import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.cluster.catalogue.BulkProgress;
-import org.jspecify.annotations.Nullable;
+import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
-import dev.evenkeel.cluster.message.NotLeader;
-import java.util.function.UnaryOperator;
-import java.util.Objects;
 import dev.evenkeel.cluster.catalogue.TransferState.Counts;
+import dev.evenkeel.cluster.catalogue.TransferState.End;
+import dev.evenkeel.cluster.catalogue.TransferState.Stage;
+import dev.evenkeel.cluster.message.BulkPosition;
+import dev.evenkeel.cluster.message.NotLeader;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.codec.WireReader;
+import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.data.model.Partition;
-import dev.evenkeel.platform.environment.Bucket;
-import java.util.ArrayList;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.cluster.catalogue.TransferState.End;
-import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.service.archive.ChunkedObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import dev.evenkeel.cluster.message.BulkPosition;
-import dev.evenkeel.cluster.catalogue.TransferState.Stage;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /// Performs the current stage of a bulk put, which is a single share. Methods block.
 final class BulkStages {
   private final Share share;
   private final BulkContext context;
 
   /// The round that is being written while the next one is parsed, and its failure.
-  private CompletableFuture<Optional<Exception>> writing = CompletableFuture.completedFuture(Optional.empty());
+  private CompletableFuture<Optional<Exception>> writing =
+      CompletableFuture.completedFuture(Optional.empty());
 
   private BulkRecord.@Nullable Place end;
 
@@ -59,11 +61,14 @@ final class BulkStages {
         listing(share.nonce()),
         0,
         objects.stream()
-            .map(each -> new WireWriter(each.key().length()).text(each.key()).int64(each.bytes()).finish())
+            .map(each ->
+                new WireWriter(each.key().length()).text(each.key()).int64(each.bytes()).finish())
             .toList());
     // The partitions are asked, because a recovery could set a counter in the catalogue back.
     long serial = 1 + fence(context, table(share).schema().partitioning().all(), BulkPosition.NONE);
-    BulkProgress listed = BulkProgress.listed(serial, share.nonce(), objects.stream().mapToLong(Bucket.Entry::bytes).sum());
+    BulkProgress listed =
+        BulkProgress.listed(
+            serial, share.nonce(), objects.stream().mapToLong(Bucket.Entry::bytes).sum());
     change(state ->
         state.isOpen(Stage.LIST, 0)
             ? state.with(Counts.NONE, listed).completing(0, Counts.NONE, Stage.PUT, 1)
@@ -96,7 +101,8 @@ final class BulkStages {
       new BulkReader(share, table(share), start, round -> writeNext(writer, round)).read(objects);
       awaitRound();
       checkpoints.save(Objects.requireNonNull(end), List.of());
-      End completed = new End(TransferState.Status.COMPLETED, share.archive().time().wallMillis(), "", "");
+      End completed =
+          new End(TransferState.Status.COMPLETED, share.archive().time().wallMillis(), "", "");
       change(state -> state.stopping(completed));
     } catch (BulkCheckpoints.DeposedException _) {
       share.archive().telemetry().probes().hit("transfer.bulk-put-deposed");
@@ -107,7 +113,9 @@ final class BulkStages {
 
   private List<Bucket.Entry> listed() throws IOException {
     List<Bucket.Entry> objects = new ArrayList<>();
-    for (byte[] entry : ChunkedObject.read(share.archive().objects(), listing(share.transfer().state().bulk().listing()), 0)) {
+    for (byte[] entry :
+        ChunkedObject.read(
+            share.archive().objects(), listing(share.transfer().state().bulk().listing()), 0)) {
       WireReader in = new WireReader(entry);
       objects.add(new Bucket.Entry(in.text(), in.int64()));
     }
@@ -120,7 +128,8 @@ final class BulkStages {
     for (Bucket.Entry object : objects) {
       if (!present.contains(object)) {
         throw new Bucket.RejectedException(
-            "S3ObjectChanged", "The object " + object.key() + " was changed or deleted during the operation");
+            "S3ObjectChanged",
+            "The object " + object.key() + " was changed or deleted during the operation");
       }
     }
   }
@@ -130,7 +139,10 @@ final class BulkStages {
     end = round.end();
     CompletableFuture<Optional<Exception>> result = new CompletableFuture<>();
     writing = result;
-    share.archive().environment().tasks()
+    share
+        .archive()
+        .environment()
+        .tasks()
         .fork(
             "transfer-bulk-writer",
             () -> {
@@ -158,7 +170,8 @@ final class BulkStages {
       throws IOException {
     List<CompletableFuture<WriteOutcome>> outcomes =
         partitions.stream()
-            .map(each -> context.send(new Request.EndBulkPut(each.group(), job.serial(), job.job())))
+            .map(
+                each -> context.send(new Request.EndBulkPut(each.group(), job.serial(), job.job())))
             .toList();
     long serial = 0;
     for (CompletableFuture<WriteOutcome> each : outcomes) {
@@ -167,8 +180,10 @@ final class BulkStages {
           switch (outcome) {
             case WriteOutcome.Applied _ -> 0;
             case WriteOutcome.ConditionFailed(var position) -> BulkPosition.of(position).serial();
-            case NotLeader(_, var children) when !children.isEmpty() -> fence(context, children, job);
-            default -> throw new IOException("cannot reach the table: " + BulkContext.describe(outcome));
+            case NotLeader(_, var children) when !children.isEmpty() ->
+                fence(context, children, job);
+            default ->
+                throw new IOException("cannot reach the table: " + BulkContext.describe(outcome));
           };
       serial = Math.max(serial, found);
     }

@@ -17,15 +17,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-/// Writes the rounds of a bulk put, one after the other. Each step sends at most one request to
-// each
-/// partition, and waits for all responses. Not thread-safe. Methods block.
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
+/// Writes the rounds of a bulk put, one after the other. Each step sends at most one request to
+/// each partition, and waits for all responses. Not thread-safe. Methods block.
 final class BulkWriter {
   private static final Backoff BACKOFF = Backoff.ofMillis(5, 200);
 

@@ -1,13 +1,12 @@
 package dev.evenkeel.service.transfer;
 
-import dev.evenkeel.data.model.Table;
-import java.io.FilterInputStream;
-import java.util.function.LongConsumer;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.text.BulkInputStream;
 import dev.evenkeel.data.text.GzipMembers;
 import dev.evenkeel.platform.environment.Bucket;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +14,7 @@ import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The uncompressed content of an object. It distinguishes damaged content, which is a
@@ -78,7 +78,9 @@ final class Decompressed extends BulkInputStream {
   }
 
   /// @param onRead receives the number of bytes after each read from the bucket
-  Decompressed(Share share, Bucket.Entry object, Transfer.Compression compression, LongConsumer onRead) throws IOException {
+  Decompressed(
+      Share share, Bucket.Entry object, Transfer.Compression compression, LongConsumer onRead)
+      throws IOException {
     this.onRead = onRead;
     this.share = share;
     this.source = new Source(share.bucket().open(object.key()));

@@ -9,7 +9,6 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Bucket;
@@ -18,7 +17,6 @@ import dev.evenkeel.service.archive.PackedRecords;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +57,7 @@ final class ImportStages {
   /// Divides the objects into shares.
   Share.Result list() throws IOException {
     List<Bucket.Entry> objects = share.listInput();
-long shareBytes =
+    long shareBytes =
         Math.max(
             SHARE_BYTES_MIN,
             objects.stream().mapToLong(Bucket.Entry::bytes).sum() / (TransferState.SHARES_MAX - 1)

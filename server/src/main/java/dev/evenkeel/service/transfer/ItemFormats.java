@@ -46,7 +46,11 @@ public interface ItemFormats {
   /// @param item null if the record cannot be parsed
   /// @param before the item for which the condition was false, if there was one
   record Failure(
-      String source, long index, @Nullable String error, @Nullable BinaryItem item, @Nullable BinaryItem before) {}
+      String source,
+      long index,
+      @Nullable String error,
+      @Nullable BinaryItem item,
+      @Nullable BinaryItem before) {}
 
   /// Returns a line of a bulk put's report, with its line break.
   byte[] line(Failure failure);

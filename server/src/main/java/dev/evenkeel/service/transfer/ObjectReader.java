@@ -1,6 +1,5 @@
 package dev.evenkeel.service.transfer;
 
-import dev.evenkeel.data.model.TableSchema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.Transfer;
@@ -14,12 +13,11 @@ import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.text.SizeLimits;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.service.archive.ChunkedObject;
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,9 +61,10 @@ final class ObjectReader implements ItemFormats.Sink {
   /// Returns the damage that the decompression has found, if any.
   Optional<String> read(Bucket.Entry object) throws IOException {
     key = object.key();
-    try (Decompressed content = new Decompressed(share, object, spec.compression(), share.meter()::add)) {
+    try (Decompressed content =
+        new Decompressed(share, object, spec.compression(), share.meter()::add)) {
       content.parse(spec, table, this);
-bytes += content.bytes();
+      bytes += content.bytes();
       return content.verify();
     }
   }
@@ -127,7 +126,7 @@ bytes += content.bytes();
   @Override
   public void reject(long line, String reason) throws IOException {
     String shown = shown(reason);
-items++;
+    items++;
     if (errors++ == 0) {
       firstError = key + ", line " + line + ": " + shown;
     }

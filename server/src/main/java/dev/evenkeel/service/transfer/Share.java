@@ -1,13 +1,9 @@
 package dev.evenkeel.service.transfer;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.data.model.Limits;
-import java.util.Objects;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.task.Pace;
@@ -16,8 +12,12 @@ import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ChunkedObject;
 import dev.evenkeel.service.archive.RegionArchive;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// One attempt at one share of a transfer's stage. Methods block.
 ///
@@ -59,7 +59,10 @@ record Share(
     if (objects.size() > Limits.IMPORT_OBJECTS_MAX) {
       throw new Bucket.RejectedException(
           "S3ObjectLimitExceeded",
-          (transfer.isBulkPut() ? "A bulk put" : "An import") + " can read at most " + Limits.IMPORT_OBJECTS_MAX + " objects");
+          (transfer.isBulkPut() ? "A bulk put" : "An import")
+              + " can read at most "
+              + Limits.IMPORT_OBJECTS_MAX
+              + " objects");
     }
     objects.sort(Comparator.comparing(Bucket.Entry::key));
     return objects;

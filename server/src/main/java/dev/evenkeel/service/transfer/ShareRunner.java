@@ -1,12 +1,12 @@
 package dev.evenkeel.service.transfer;
 
-import dev.evenkeel.cluster.message.BulkPosition;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferState.End;
 import dev.evenkeel.cluster.catalogue.TransferState.Stage;
 import dev.evenkeel.cluster.catalogue.TransferState.Status;
 import dev.evenkeel.cluster.catalogue.TransferStore;
+import dev.evenkeel.cluster.message.BulkPosition;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Bucket;
@@ -24,7 +24,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a share, and records its result in the transfer. Methods block.
-record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats, BulkContext bulk) {
+record ShareRunner(
+    ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats, BulkContext bulk) {
   /// A request adds the transfer just before its table.
   private static final Duration TABLE_GRACE = Duration.ofMinutes(1);
 
@@ -46,9 +47,14 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     @Nullable Table table = archive.catalogue().owner(transfer.table());
     return switch (transfer.state().stage()) {
       case START -> isArchived(transfer, table);
-      case LIST -> table != null || transfer.isBulkPut() || now() - transfer.startMillis() > TABLE_GRACE.toMillis();
+      case LIST ->
+          table != null
+              || transfer.isBulkPut()
+              || now() - transfer.startMillis() > TABLE_GRACE.toMillis();
       case LOAD -> table == null || table.status() != Table.Status.CREATING;
-      case FENCE -> transfer.state().bulk().isCancelled() || Math.abs(now() - transfer.startMillis()) >= BULK_PUT_MIN.toMillis();
+      case FENCE ->
+          transfer.state().bulk().isCancelled()
+              || Math.abs(now() - transfer.startMillis()) >= BULK_PUT_MIN.toMillis();
       case WRITE, MANIFEST, READ, MERGE, PUT -> true;
     };
   }
@@ -63,7 +69,8 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
             .hasReached(table.schema().partitioning(), Objects.requireNonNull(backup.moment()));
   }
 
-  /// Whether the table of an import or a bulk put may have been deleted. The cached catalogue may lag.
+  /// Whether the table of an import or a bulk put may have been deleted. The cached catalogue may
+  /// lag.
   boolean lacksTable(Transfer transfer) {
     @Nullable Table table = archive.catalogue().owner(transfer.table());
     return !transfer.isExport() && (table == null || table.status() == Table.Status.DELETING);
@@ -102,7 +109,7 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
       return;
     }
     Bucket bucket = bucket(transfer.spec().bucket());
-@Nullable Backup backup = archive.backups().find(transfer.id());
+    @Nullable Backup backup = archive.backups().find(transfer.id());
     String loss =
         backup == null || !transfer.isExport() || transfer.state().problem() == null
             ? ""
@@ -133,17 +140,29 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     return bucket;
   }
 
-  private void attemptBulkPut(Transfer transfer, Transfer.BulkPut spec, long nonce, BooleanSupplier isCancelled)
+  private void attemptBulkPut(
+      Transfer transfer, Transfer.BulkPut spec, long nonce, BooleanSupplier isCancelled)
       throws IOException {
     if (transfer.state().stage() == Stage.FENCE) {
       endBulkPut(transfer);
     } else if (lacksTable(transfer)) {
       fail(transfer, "DynamoDBResourceNotFoundException", "The table was deleted");
     } else {
-      try (JobMeters.Meter meter = archive.scheduler().meters().open(TransferStore.meter(transfer))) {
+      try (JobMeters.Meter meter =
+          archive.scheduler().meters().open(TransferStore.meter(transfer))) {
         BulkStages stages =
             new BulkStages(
-                new Share(archive, formats, bucket(spec.bucket()), transfer, null, 0, nonce, isCancelled, meter), bulk);
+                new Share(
+                    archive,
+                    formats,
+                    bucket(spec.bucket()),
+                    transfer,
+                    null,
+                    0,
+                    nonce,
+                    isCancelled,
+                    meter),
+                bulk);
         if (transfer.state().stage() == Stage.LIST) {
           stages.list();
         } else {
@@ -157,13 +176,18 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
   /// rejects them.
   private void endBulkPut(Transfer transfer) throws IOException {
     @Nullable Table table = archive.catalogue().owner(transfer.table());
-    if (table != null && !lacksTable(transfer)) { BulkPosition ended = BulkPosition.ended(transfer.state().bulk().serial(), transfer.id());
+    if (table != null && !lacksTable(transfer)) {
+      BulkPosition ended = BulkPosition.ended(transfer.state().bulk().serial(), transfer.id());
       BulkStages.fence(bulk, table.schema().partitioning().all(), ended);
     }
-    archive.transfers().change(transfer.id(), state -> {
-      End result = Objects.requireNonNull(state.bulk().result());
-      return state.with(new End(result.status(), now(), result.code(), result.message()));
-    });
+    archive
+        .transfers()
+        .change(
+            transfer.id(),
+            state -> {
+              End result = Objects.requireNonNull(state.bulk().result());
+              return state.with(new End(result.status(), now(), result.code(), result.message()));
+            });
   }
 
   /// An incremental export also needs the state at its start.
@@ -188,7 +212,7 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
         complete(transfer, share.number(), stage == Stage.START ? stages.start() : stages.write());
       }
       case Transfer.BulkPut _ -> throw new IllegalArgumentException("a bulk put has no backup");
- case Transfer.Import spec -> {
+      case Transfer.Import spec -> {
         ImportStages stages = new ImportStages(share, spec);
         complete(
             transfer,

@@ -48,7 +48,8 @@ public final class TransferWorker {
     }
   }
 
-  public TransferWorker(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats, BulkContext bulk) {
+  public TransferWorker(
+      ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats, BulkContext bulk) {
     this.archive = archive;
     this.sharesMax =
         Math.clamp(archive.environment().memory().jobBytes() / SHARE_BYTES, 1, SHARES_MAX);
@@ -112,7 +113,8 @@ public final class TransferWorker {
       attempt.isCancelled.set(true);
     } else if (runner.lacksTable(transfer)
         && attempt.stage != Stage.LIST
-        && attempt.stage != Stage.LOAD && attempt.stage != Stage.FENCE) {
+        && attempt.stage != Stage.LOAD
+        && attempt.stage != Stage.FENCE) {
       attempt.isCancelled.set(true);
     } else if (claim.untilMillis() - archive.time().wallMillis() < CLAIM.toMillis() / 2) {
       claim(transfer, attempt.share);

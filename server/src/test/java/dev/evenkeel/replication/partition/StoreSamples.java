@@ -1,11 +1,11 @@
 package dev.evenkeel.replication.partition;
 
-import dev.evenkeel.cluster.message.BulkPosition;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.message.BulkPosition;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.IndexPosition;
@@ -71,7 +71,7 @@ public final class StoreSamples {
           case "item version" -> StoredKeys.version(ITEM);
           case "replication state" -> StoredKeys.replicationState(7);
           case "bulk position" -> StoredKeys.bulkPosition(7);
- case "lost range" -> StoredKeys.all(0, Kind.LOST_RANGE).from();
+          case "lost range" -> StoredKeys.all(0, Kind.LOST_RANGE).from();
           default -> throw Sample.unknown("the key of a " + name);
         };
     return new Decoded(kind(key)).writes(key, () -> built);

@@ -7,12 +7,12 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
 import java.io.IOException;
-/// Tests that a partition writes each record of a bulk put at most once.
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/// Tests that a partition writes each record of a bulk put at most once.
 class BulkPutRequestsTest {
   private static final long GROUP = OnePartition.TABLE.id();
 

@@ -1,14 +1,14 @@
 package dev.evenkeel.simulation.allfeatures;
 
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.platform.runtime.MemoryBucket;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.control.BulkPuts;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.control.ExportedTables;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.platform.runtime.MemoryBucket;
-import dev.evenkeel.simulation.control.Calls;
-import dev.evenkeel.simulation.control.BulkPuts;
-import dev.evenkeel.guarantees.Guarantee;
-import dev.evenkeel.simulation.control.ExportedTables;
-import dev.evenkeel.simulation.ClientResponse;
+
 /// Loads a table with a bulk put, while a client overwrites the items that have just arrived.
 final class BulkLoad {
   private static final int ITEMS = 3_000;
@@ -27,7 +27,9 @@ final class BulkLoad {
   BulkLoad(Cluster cluster) {
     this.cluster = cluster;
     this.all = cluster.deployment;
-    this.puts = new BulkPuts(cluster.calls, MemoryBucket.in(cluster.bucket.store().objects, ExportedTables.BUCKET));
+    this.puts =
+        new BulkPuts(
+            cluster.calls, MemoryBucket.in(cluster.bucket.store().objects, ExportedTables.BUCKET));
     this.table = all.unique("loaded");
   }
 
@@ -41,7 +43,9 @@ final class BulkLoad {
       follow(job, overwritten + 2 * STRIDE);
     }
     all.noteArchiveDelay(cluster);
-    all.any(List.of(Trouble.POWER_FAILURE, Trouble.NODE_CRASH, Trouble.PAUSED_MAJORITY)).begin(cluster).run();
+    all.any(List.of(Trouble.POWER_FAILURE, Trouble.NODE_CRASH, Trouble.PAUSED_MAJORITY))
+        .begin(cluster)
+        .run();
     boolean cancels = all.random.nextInt(4) == 0;
     follow(job, cancels ? overwritten + STRIDE : ITEMS);
     if (cancels) {
@@ -73,17 +77,32 @@ final class BulkLoad {
     boolean isComplete = status.equals("COMPLETED");
     // After a step of the clocks, a short outage can look like an hour of failures.
     Guarantee.BULK.require(
-        isComplete || (status.equals("CANCELLED") ? wasCancelled : status.equals("FAILED") && cluster.hadClockStep()), end);
+        isComplete
+            || (status.equals("CANCELLED")
+                ? wasCancelled
+                : status.equals("FAILED") && cluster.hadClockStep()),
+        end);
     for (int i = 0; i < ITEMS; i++) {
-      @Nullable String value = items.get(BulkPuts.key(i));
+      String value = items.getOrDefault(BulkPuts.key(i), "nothing");
       if (i % STRIDE == 0 && i < overwritten) {
-        Guarantee.BULK.require("client".equals(value), BulkPuts.key(i), "was overwritten with", value);
+        Guarantee.BULK.require(
+            "client".equals(value), BulkPuts.key(i), "was overwritten with", value);
       } else if (i != overwritten) {
-        Guarantee.BULK.require(value == null ? !isComplete : value.equals("bulk"), BulkPuts.key(i), "has", value, end);
+        Guarantee.BULK.require(
+            value.equals("nothing") ? !isComplete : value.equals("bulk"),
+            BulkPuts.key(i),
+            "has",
+            value,
+            end);
       }
     }
     Guarantee.BULK.require(
-        !isComplete || (items.size() == ITEMS && end.body().contains("\"ProcessedItemCount\":" + ITEMS + ",")), items.size(), "items after", end);
+        !isComplete
+            || (items.size() == ITEMS
+                && end.body().contains("\"ProcessedItemCount\":" + ITEMS + ",")),
+        items.size(),
+        "items after",
+        end);
     all.sleep(2 * Calls.SECOND);
     Map<String, String> later = puts.items(table);
     Guarantee.BULK.require(later.keySet().equals(items.keySet()), "items arrived after", end);

@@ -9,7 +9,7 @@ public enum Procedure {
   EXPORT_AND_IMPORT(cluster -> new Copies(cluster).export()),
   EXPORT_CHANGES(cluster -> new Copies(cluster).exportChanges()),
   BULK_PUT(cluster -> new BulkLoad(cluster).run()),
- RESTORE_REGION(cluster -> new RegionRestore(cluster).run()),
+  RESTORE_REGION(cluster -> new RegionRestore(cluster).run()),
   CLONE(cluster -> new DirectoryCopies(cluster).runClone()),
   PUT_BACK(cluster -> new DirectoryCopies(cluster).putBack()),
   FAIL_OVER(cluster -> new ReplicaChanges(cluster).failOver()),

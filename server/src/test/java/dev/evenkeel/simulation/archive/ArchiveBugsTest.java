@@ -251,6 +251,13 @@ class ArchiveBugsTest extends MutantSuite {
             .patch("replication/partition/SplitEntry.java", "bulk != null", "false")
             .caughtBy(
                 "BulkPutTest.theChildrenOfASplitDoNotRepeatTheirParentsWrites", "after the split"),
+        mutant("a bulk put ends before the partitions reject it")
+            .patch(
+                "service/transfer/ShareRunner.java",
+                "table != null && !lacksTable(transfer)",
+                "table != null && lacksTable(transfer)")
+            .caughtBy(
+                "BulkPutTest.aPausedWorkerWritesNothingAfterTheCancellation", "after the end"),
         mutant("an import ends before its table is loaded")
             .patch(
                 "service/transfer/ShareRunner.java",

@@ -213,7 +213,7 @@ class BulkPutTest {
     String count = "{'TableName':'things','Select':'COUNT','ConsistentRead':true}";
     String before = calls.until(() -> other, "Scan", count, ClientResponse::isOk).body();
     calls.sleep(20 * Calls.SECOND);
-    assertThat(calls.ok("Scan", count).body()).isEqualTo(before);
+    assertThat(calls.ok("Scan", count).body()).as("after the end").isEqualTo(before);
     assertThat(BulkPuts.status(puts.awaitEnd(job))).isEqualTo("CANCELLED");
     assertThat(calls.once("CancelBulkOperation", job).body())
         .contains("already in terminal state: CANCELLED");

@@ -7,13 +7,13 @@ import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.simulation.ClientResponse;
 import java.io.IOException;
 import java.util.List;
-/// Runs bulk puts in a simulated region. A table's input is under the prefix `in/<table>/`.
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+/// Runs bulk puts in a simulated region. A table's input is under the prefix `in/<table>/`.
 public record BulkPuts(Calls calls, Bucket bucket) {
   /// The lowest rate. With it, a thousand small items take a second.
   public static final String SLOW = ",'MaxWriteRequestUnits':1024";

@@ -1,12 +1,13 @@
 package dev.evenkeel.frontend.api.transfer;
 
 import dev.evenkeel.cluster.catalogue.Transfer;
-import java.util.regex.Pattern;
-import dev.evenkeel.frontend.api.wire.JsonOut;
-import dev.evenkeel.data.model.ApiException;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
 import dev.evenkeel.cluster.catalogue.TransferState;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /// Finds and describes bulk puts. Methods block.
 record BulkOperations(TransferRequests requests) {
   /// The resource of the actions that name no single operation.
@@ -44,15 +45,23 @@ record BulkOperations(TransferRequests requests) {
   }
 
   static JsonOut summarize(Transfer transfer, JsonOut out) {
-    out.string("BulkOperationArn", transfer.arn()).string("BulkOperationStatus", status(transfer.state()));
+    out.string("BulkOperationArn", transfer.arn())
+        .string("BulkOperationStatus", status(transfer.state()));
     TransferJson.times(transfer, out);
     return out;
   }
 
   static JsonOut describe(Transfer transfer) {
     TransferState state = transfer.state();
-    JsonOut out = summarize(transfer, JsonOut.start().object("BulkOperationDescription")).members(transfer.request());
-    out.array("TableDetails").object().string("TableName", transfer.tableName()).string("TableId", transfer.tableUuid()).end().endArray();
+    JsonOut out =
+        summarize(transfer, JsonOut.start().object("BulkOperationDescription"))
+            .members(transfer.request());
+    out.array("TableDetails")
+        .object()
+        .string("TableName", transfer.tableName())
+        .string("TableId", transfer.tableUuid())
+        .end()
+        .endArray();
     out.number("ProcessedItemCount", state.counts().items() + state.bulk().failed().size())
         .number("FailedItemCount", state.counts().errors())
         .number("ProcessedInputBytes", state.counts().bytes());

@@ -99,7 +99,7 @@ final class ExportTableToPointInTime implements Operation.Blocking {
     }
     checkType(request);
     TransferRequests.rejectKms(request.get(ENCRYPTION), request.get(KMS_KEY));
-String echo = echo(request);
+    String echo = echo(request);
     Transfer export =
         requests.startOnce(
             "export",

@@ -1,19 +1,20 @@
 package dev.evenkeel.frontend.api.transfer;
 
-import dev.evenkeel.frontend.api.Response;
-import dev.evenkeel.frontend.policy.Context;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.cluster.catalogue.TransferStore;
-import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.cluster.catalogue.Transfer;
-import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.frontend.api.Operation;
-import java.util.List;
 import dev.evenkeel.frontend.api.Needs;
-import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.frontend.policy.Context;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// Lists the bulk puts, newest first.
 record ListBulkOperations(TransferStore transfers) implements Operation.Blocking {
   private static final int PAGE_DEFAULT = 10;
@@ -45,6 +46,7 @@ record ListBulkOperations(TransferStore transfers) implements Operation.Blocking
     List<Transfer> page = rest.subList(0, Math.min(rest.size(), request.get(LIMIT, PAGE_DEFAULT)));
     JsonOut out = JsonOut.start().array("BulkOperationsSummaryList");
     page.forEach(each -> BulkOperations.summarize(each, out.object()).end());
-    return Response.ok(out.endArray().string("NextToken", page.size() < rest.size() ? page.getLast().id() : null));
+    return Response.ok(
+        out.endArray().string("NextToken", page.size() < rest.size() ? page.getLast().id() : null));
   }
 }

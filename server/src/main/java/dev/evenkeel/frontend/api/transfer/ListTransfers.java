@@ -76,7 +76,8 @@ final class ListTransfers implements Operation.Blocking {
     List<Transfer> rest =
         transfers.all().reversed().stream()
             .filter(each ->
-                each.kind().equals(isExport ? "export" : "import") && (name == null || each.tableName().equals(name)))
+                each.kind().equals(isExport ? "export" : "import")
+                    && (name == null || each.tableName().equals(name)))
             .filter(each -> owner == null || each.tableUuid().equals(owner.identity().uuid()))
             .filter(each -> after == null || token(each).compareTo(after) < 0)
             .toList();

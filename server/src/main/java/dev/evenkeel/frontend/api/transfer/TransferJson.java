@@ -75,7 +75,7 @@ final class TransferJson {
       case Transfer.Export export ->
           out.string("ExportType", export.isIncremental() ? "INCREMENTAL_EXPORT" : "FULL_EXPORT");
       case Transfer.BulkPut _ -> throw new IllegalArgumentException("not an export or import");
- case Transfer.Import source -> {
+      case Transfer.Import source -> {
         out.string("TableArn", transfer.tableArn()).string("InputFormat", source.format().name());
         out.object("S3BucketSource")
             .string("S3Bucket", source.bucket())

@@ -19,8 +19,9 @@ public final class TransferOperations {
       TableService service,
       PolicyRules policies,
       TransferRequests requests,
-      @Nullable ImportErrors errors, Runnable beforeBulkPut) {
- BulkOperations bulk = new BulkOperations(requests);
+      @Nullable ImportErrors errors,
+      Runnable beforeBulkPut) {
+    BulkOperations bulk = new BulkOperations(requests);
     DescribeTransfer imports = new DescribeTransfer(requests.transfers(), "Import");
     return Stream.of(
             new ExportTableToPointInTime(service.tables(), requests),
@@ -30,8 +31,10 @@ public final class TransferOperations {
             imports,
             new ListTransfers(requests.transfers(), service.tables(), false),
             new ListImportErrors(imports, errors),
- new StartBulkPutItems(service.tables(), requests, beforeBulkPut),
- new DescribeBulkOperation(bulk), new CancelBulkOperation(bulk), new ListBulkOperations(requests.transfers()))
+            new StartBulkPutItems(service.tables(), requests, beforeBulkPut),
+            new DescribeBulkOperation(bulk),
+            new CancelBulkOperation(bulk),
+            new ListBulkOperations(requests.transfers()))
         .map(operation -> Operation.onVirtualThread(operation, service.environment().tasks()))
         .toList();
   }
