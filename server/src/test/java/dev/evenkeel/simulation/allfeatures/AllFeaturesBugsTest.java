@@ -98,7 +98,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "service/archive/ArchiveGuard.java",
                 "setup.version.allows(Feature.ARCHIVE_IDENTITY)",
                 "false")
-            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(3), broken(Guarantee.DURABLE)),
+            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(4), broken(Guarantee.DURABLE)),
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.TRIGGERED)),
@@ -124,7 +124,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "engine/paxos/BallotTimeouts.java",
                 "normal.toNanos() << doublings",
                 "normal.toNanos()")
-            .caughtBy(powerFailureOnNarrowLinks().seed(2), "no replica of the table's partition"));
+            .caughtBy(powerFailureOnNarrowLinks().seed(15), "no replica of the table's partition"));
   }
 
   /// Returns a plan that repeats one step in the region that has three nodes.
