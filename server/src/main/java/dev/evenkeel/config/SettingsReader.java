@@ -1,5 +1,8 @@
 package dev.evenkeel.config;
 
+import java.net.URI;
+
+import java.util.Set;
 import static dev.evenkeel.config.SettingKeys.ADVERTISE;
 import static dev.evenkeel.config.SettingKeys.ALARM_WEBHOOK;
 import static dev.evenkeel.config.SettingKeys.ALERTMANAGER;
@@ -31,6 +34,12 @@ import static dev.evenkeel.config.SettingKeys.ENCRYPTION_KEYS;
 import static dev.evenkeel.config.SettingKeys.ENCRYPTION_KEYS_COMMAND;
 import static dev.evenkeel.config.SettingKeys.EXIT_WITH_PARENT;
 import static dev.evenkeel.config.SettingKeys.FUNCTIONS;
+import static dev.evenkeel.config.SettingKeys.KINESIS_STREAMS;
+import static dev.evenkeel.config.SettingKeys.KINESIS_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.KINESIS_PROFILE;
+import static dev.evenkeel.config.SettingKeys.SQS_QUEUES;
+import static dev.evenkeel.config.SettingKeys.SQS_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.SQS_PROFILE;
 import static dev.evenkeel.config.SettingKeys.FUNCTION_CONCURRENCY;
 import static dev.evenkeel.config.SettingKeys.FUNCTION_TIMEOUT;
 import static dev.evenkeel.config.SettingKeys.INDEX_WAIT;
@@ -177,7 +186,7 @@ public final class SettingsReader {
         archive,
         archiveLimits(archive),
         buckets,
-        new FunctionSettings(get(FUNCTIONS), get(FUNCTION_TIMEOUT), get(FUNCTION_CONCURRENCY)),
+        new FunctionSettings(get(FUNCTIONS), get(FUNCTION_TIMEOUT), get(FUNCTION_CONCURRENCY), service(KINESIS_STREAMS, KINESIS_ENDPOINT, KINESIS_PROFILE), service(SQS_QUEUES, SQS_ENDPOINT, SQS_PROFILE)),
         serverTls(),
         member,
         sites,
@@ -451,6 +460,13 @@ public final class SettingsReader {
         get(ARCHIVE_INTERVAL),
         get(ARCHIVE_COMPARED),
         get(BACKUP_MAX));
+  }
+
+  private ServiceSettings service(SettingKey<Set<String>> names, SettingKey<URI> endpoint, SettingKey<String> profile) throws CommandException {
+    if (!get(names).isEmpty() && !isSet(endpoint)) {
+      throw error(names, " requires an endpoint; pass --" + endpoint.name());
+    }
+    return new ServiceSettings(get(names), isSet(endpoint) ? get(endpoint) : null, isSet(profile) ? get(profile) : null);
   }
 
   private @Nullable ServerTls serverTls() throws CommandException {

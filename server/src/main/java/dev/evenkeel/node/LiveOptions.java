@@ -10,6 +10,8 @@ import static dev.evenkeel.config.SettingKeys.AVAILABILITY_DAYS;
 import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
 import static dev.evenkeel.config.SettingKeys.BUCKETS;
 import static dev.evenkeel.config.SettingKeys.FUNCTIONS;
+import static dev.evenkeel.config.SettingKeys.KINESIS_STREAMS;
+import static dev.evenkeel.config.SettingKeys.SQS_QUEUES;
 import static dev.evenkeel.config.SettingKeys.FUNCTION_TIMEOUT;
 import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
@@ -135,7 +137,7 @@ public record LiveOptions(
     settings.compare(BUCKETS, own.buckets().allowed());
     settings.compare(RESTORE_SOURCES, own.protection().sources());
     settings.compare(FUNCTIONS, own.functions().urls());
-    settings.compare(FUNCTION_TIMEOUT, own.functions().timeout());
+    settings.compare(FUNCTION_TIMEOUT, own.functions().timeout()); settings.compare(KINESIS_STREAMS, own.functions().kinesis().names()); settings.compare(SQS_QUEUES, own.functions().queues().names());
     settings.compare(ZONE_ROUND_TRIP, own.sites().roundTrip());
     settings.compare(SHORT_RETENTION, own.testing().hasShortRetention());
     settings.compare(METRICS_TABLES_MAX, monitoring.tableLabelsMax());

@@ -1,5 +1,20 @@
 package dev.evenkeel.node;
 
+import java.net.URI;
+
+import dev.evenkeel.tools.client.Signer;
+import dev.evenkeel.tools.client.Profile;
+import dev.evenkeel.config.ServiceSettings;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import dev.evenkeel.tools.client.HttpService;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import dev.evenkeel.platform.runtime.CredentialSource;
+import java.util.Map;
+import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.platform.environment.ServiceTransport;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.FunctionSettings;
@@ -16,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Connects triggers to a node's settings and files.
 final class TriggerWiring {
+  private static final Pattern AWS_HOST = Pattern.compile(".+\\.([a-z-]+-\\d+)\\.(?:vpce\\.)?(?:amazonaws\\.com(?:\\.cn)?|api\\.aws)");
+
   private TriggerWiring() {}
 
   /// @param directory null if the process stores nothing
@@ -37,6 +54,24 @@ final class TriggerWiring {
         transport,
         functions.timeout(),
         functions.concurrency(),
-        UUID.nameUUIDFromBytes(place.getBytes(UTF_8)).toString());
+        UUID.nameUUIDFromBytes(place.getBytes(UTF_8)).toString(), service(Signer.Service.KINESIS, functions.kinesis(), lifecycle), service(Signer.Service.SQS, functions.queues(), lifecycle)); }
+
+  private static ServiceTransport service(Signer.Service service, ServiceSettings settings, Lifecycle lifecycle) throws IOException {
+    @Nullable URI endpoint = settings.endpoint();
+    if (endpoint == null || settings.names().isEmpty()) {
+      return ServiceTransport.NONE;
+    }
+    Map<String, String> variables = System.getenv();
+    // Only AWS accepts the roles of an instance or a container, so only then are they looked up.
+    Matcher aws = AWS_HOST.matcher(endpoint.getHost());
+    boolean isAws = aws.matches();
+    List<Path> authorities = Stream.ofNullable(variables.get("AWS_CA_BUNDLE")).filter(file -> !file.isEmpty()).map(Path::of).toList();
+    CredentialSource source = lifecycle.add(new CredentialSource(variables, name -> Profile.settings(variables, name), settings.profile(),
+        new CredentialSource.Server(endpoint, isAws ? aws.group(1) : "us-east-1", isAws, authorities)));
+    HttpService.Keys keys = () -> {
+      CredentialSource.@Nullable Key key = source.resolve();
+      return key == null ? null : new Credentials(key.id(), key.secret(), key.sessionToken());
+    };
+    return lifecycle.add(new HttpService(service, settings.names(), endpoint, keys, Trust.withPublic(variables)));
   }
 }

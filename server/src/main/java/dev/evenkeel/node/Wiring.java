@@ -323,7 +323,7 @@ final class Wiring {
     }
     ItemService items = newItemService(admission, indexWait);
     DisasterStatus disaster = startArchive(schedules);
-    lifecycle.add(triggers).start(runner);
+    lifecycle.add(triggers).start(runner, testing.imitation()::transitionTime);
     startScrub(propagator, fleet);
 
     Monitoring monitoring =
@@ -597,7 +597,7 @@ final class Wiring {
     control.addAll(transferOperations(tables, policies));
     control.addAll(
         TriggerOperations.of(
-            triggers, iam.authorizer(), startupState.version(), tables.ids()::table));
+            triggers, iam.authorizer(), startupState.version(), tables));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(admin);
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));

@@ -179,7 +179,7 @@ final class Blueprint {
     allow("control.imitation", "frontend.api", "service.index");
     allow("control.availability", "frontend.api");
     allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
-    allow("control.trigger.api", "control.trigger", "frontend.api.admin");
+    allow("control.trigger.api", "control.trigger", "frontend.api.admin", "frontend.api.table");
     allow("control.alarm", "control.availability", "control.membership");
     allow("control.activity", "control.availability", "control.membership");
     allow("control.slow", "control.membership", "frontend.api.admin");

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// The changes that one trigger's function has accepted.
+/// The changes that one trigger's function, or one Kinesis data stream, has accepted.
 public final class Deliveries {
   /// The position of each change in the order of first acceptance.
   private final Map<Change, Integer> positions = new LinkedHashMap<>();
@@ -43,6 +43,18 @@ public final class Deliveries {
             record);
         latest.put(record.key(), position);
       }
+    }
+  }
+
+  /// Checks that a Kinesis data stream has accepted all records of a checked stream, in any order.
+  ///
+  /// @param since when the destination was active
+  public void checkStreamed(ChangeLog stream, long since) {
+    ReplicaView table = stream.table();
+    for (Change record :
+        stream.from((key, value) -> table.put(key, value).sent > since).records()) {
+      Guarantee.STREAMED.require(
+          positions.containsKey(record), "the Kinesis destination of", table, "omits", record);
     }
   }
 }

@@ -17,7 +17,8 @@ public enum Guarantee {
   HONEST("Healthy means restorable"),
   TRIGGERED("A trigger delivers every change"),
   READS("A read returns what was written"),
-  KEPT("The last copy is never destroyed");
+  KEPT("The last copy is never destroyed"),
+  STREAMED("A Kinesis destination receives every change");
 
   private final String title;
 

@@ -26,7 +26,10 @@ public final class SimulatedFunctions {
 
   private static final long DELAY_NANOS_MAX = 20_000_000;
 
-  private final Simulator simulator;
+  public final SimulatedKinesis kinesis = new SimulatedKinesis();
+ public final SimulatedQueue queues = new SimulatedQueue();
+
+ private final Simulator simulator;
   private final SortedMap<String, Handler> handlers = new TreeMap<>();
   private @Nullable RandomGenerator random;
 
@@ -87,7 +90,7 @@ public final class SimulatedFunctions {
             return result;
           }
         };
-    return new TriggerOptions(transport, TIMEOUT, 64, fingerprint);
+    return new TriggerOptions(transport, TIMEOUT, 64, fingerprint, kinesis.transport(tasks), queues.transport(tasks));
   }
 
   private void travel(Tasks tasks) throws InterruptedException {

@@ -1,5 +1,7 @@
 package dev.evenkeel.cluster.catalogue;
 
+import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.StreamSettings;
@@ -37,7 +39,7 @@ public final class DeletedTables {
   /// @return the time of the first such call, or [#NO_STREAMS] if the table has no streams
   public long retain(Table table, long nowMillis) {
     Table ended = table.withDerivedState(derivation -> withoutFollowers(derivation, nowMillis));
-    List<StreamSettings> streams = ended.derivedState().streams().all(nowMillis);
+    List<StreamSettings> streams = ended.derivedState().streams().retained(nowMillis, TableStreams.RETENTION);
     for (StreamSettings stream : streams) {
       if (find(table.name(), stream.label()) == null) {
         records.replace(key(table.name(), stream.label()), null, ended);
@@ -49,11 +51,17 @@ public final class DeletedTables {
 
   /// Returns when a table was deleted, in wall-clock milliseconds since the epoch.
   public static long deletedMillis(Table kept) {
-    return kept.derivedState().streams().ended().getLast().endedMillis();
+    TableStreams streams = kept.derivedState().streams();
+    @Nullable KinesisDestination destination = streams.destination();
+    return destination == null ? streams.ended().getLast().endedMillis() : destination.changedMillis();
   }
 
   private static DerivedState withoutFollowers(DerivedState derivation, long nowMillis) {
     DerivedState next = derivation.withStreams(derivation.streams().with(null, nowMillis));
+    @Nullable KinesisDestination destination = derivation.streams().destination();
+    if (destination != null) {
+      next = next.withDestination(destination.with(KinesisDestination.Status.DISABLING, "", nowMillis));
+    }
     for (TableIndex index : derivation.globalIndexes()) {
       next = next.without(index.id());
     }

@@ -1,5 +1,6 @@
 package dev.evenkeel.cluster.catalogue;
 
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.AttributeValue;
@@ -29,6 +30,11 @@ public final class TriggerStore {
     return cache.all().stream().map(Stored::value).toList();
   }
 
+  /// Returns the triggers that clients see as event source mappings, sorted by UUID.
+  public List<Trigger> mappings() {
+    return all().stream().filter(each -> !each.isDestination()).toList();
+  }
+
   public @Nullable Trigger find(String uuid) {
     return record(uuid).get();
   }
@@ -39,6 +45,11 @@ public final class TriggerStore {
     if (record.replace(record.read(), trigger) == null) {
       put(trigger);
     }
+  }
+
+  /// Stores a trigger unless one with the same UUID exists.
+  public void putIfAbsent(Trigger trigger) {
+    var _ = record(trigger.uuid()).replace(null, trigger);
   }
 
   /// Applies a change, retrying on concurrent writes. Returns null if the trigger does not exist.
@@ -73,7 +84,7 @@ public final class TriggerStore {
         .put("bisect", delivery.bisects())
         .put("partial", delivery.reportsItemFailures())
         .putList("filters", delivery.filters(), AttributeValue.S::new)
-        .put("bucket", delivery.failureBucket())
+        .put("bucket", delivery.failureBucket()).put("queue", delivery.failureQueue()).put("precision", delivery.precision(), it -> new AttributeValue.S(it.name()))
         .putTexts("tags", trigger.tags())
         .put("state", trigger.state().name())
         .put("reason", trigger.reason())
@@ -97,7 +108,7 @@ public final class TriggerStore {
             item.bool("bisect"),
             item.bool("partial"),
             item.list("filters", ItemFields::asText),
-            item.optional("bucket", ItemFields::asText)),
+            item.optional("bucket", ItemFields::asText), item.optional("queue", ItemFields::asText), item.optional("precision", it -> KinesisDestination.Precision.valueOf(ItemFields.asText(it)))),
         item.texts("tags"),
         Trigger.State.valueOf(item.text("state")),
         item.text("reason"),

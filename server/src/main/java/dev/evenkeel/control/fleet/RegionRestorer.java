@@ -1,5 +1,7 @@
 package dev.evenkeel.control.fleet;
 
+import dev.evenkeel.data.model.KinesisDestination;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -354,6 +356,11 @@ public final class RegionRestorer {
     @Nullable StreamSettings stream = source.streams().current();
     if (stream != null) {
       next = next.withStreams(TableStreams.NONE.with(stream.view(), now));
+    }
+    // This cluster must not send to the original's data stream until an operator asks for it.
+    @Nullable KinesisDestination destination = source.streams().destination();
+    if (destination != null && Feature.KINESIS_DESTINATIONS.isIn(catalogue.version().current())) {
+      next = next.withDestination(destination.with(KinesisDestination.Status.DISABLED, "The cluster was restored from an archive", now));
     }
     @Nullable String attribute = source.expiryAttribute();
     return attribute == null

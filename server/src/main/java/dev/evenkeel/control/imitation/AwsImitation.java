@@ -84,7 +84,11 @@ public final class AwsImitation implements Imitation, IndexDelays {
   }
 
   @Override
-  public boolean isChangingInsights(long id) {
+  public Duration transitionTime() {
+    return isStarted ? Transitions.DURATION : Duration.ZERO;
+  }
+
+  @Override public boolean isChangingInsights(long id) {
     return transitions.isChangingInsights(id);
   }
 

@@ -114,7 +114,7 @@ record NewGroups(
                   schema.globalIndexes(),
                   schema.stream(),
                   schema.expiryAttribute(),
-                  filling)),
+                  filling, schema.capture())),
           time);
     }
     partition.change(new Request.Configure(group.group(), schema), time);

@@ -62,7 +62,7 @@ public record Recovery(
       Effects effects) {}
 
   /// @param rebuiltIndexes as `TABLE/INDEX`
-  /// @param disabledTriggers their UUIDs
+  /// @param disabledTriggers their UUIDs, or the names of Kinesis destinations
   /// @param removedKeys see [RemovedKeys]
   /// @param bytes the approximate size of each survivor's new store
   public record Effects(
@@ -168,7 +168,7 @@ public record Recovery(
         new TriggerStore(system)
             .all().stream()
                 .filter(each -> each.state() == Trigger.State.ENABLED)
-                .map(Trigger::uuid)
+                .map(each -> each.isDestination() ? each.name() : each.uuid())
                 .toList();
     Effects effects =
         new Effects(

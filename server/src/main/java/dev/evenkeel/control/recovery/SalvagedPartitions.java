@@ -122,13 +122,12 @@ final class SalvagedPartitions {
 
   /// The time must follow the start of the stream, so that the children's shards have parents.
   private static long doneMillis(SalvagedGroup parent, Split split) {
-    @Nullable StreamSettings stream = parent.schema().stream();
-    return Math.max(
-        Math.max(split.millis(), TimeUnit.MICROSECONDS.toMillis(parent.state().newestCommit())),
-        stream == null ? 0 : TableStreams.createdMillis(stream.label()) + 1);
+    return Stream.concat(Stream.ofNullable(parent.schema().stream()), Stream.ofNullable(parent.schema().capture()))
+        .mapToLong(stream -> TableStreams.createdMillis(stream.label()) + 1)
+        .reduce(Math.max(split.millis(), TimeUnit.MICROSECONDS.toMillis(parent.state().newestCommit())), Math::max);
   }
 
-  private List<SalvagedGroup> salvageChildren(
+private List<SalvagedGroup> salvageChildren(
       Partition partition, Split split, @Nullable SalvagedGroup parent) throws IOException {
     List<SalvagedGroup> active = new ArrayList<>();
     for (Partition child : partition.split(split.at(), split.first())) {

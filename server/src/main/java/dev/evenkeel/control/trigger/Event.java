@@ -1,5 +1,8 @@
 package dev.evenkeel.control.trigger;
 
+import java.util.zip.CRC32C;
+
+import dev.evenkeel.data.codec.BinaryItem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
@@ -11,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/// A stream record on its way to a function.
+/// A stream record on its way to a function or to Kinesis.
 final class Event {
   final String shardId;
   final String sequenceNumber;
@@ -23,19 +26,22 @@ final class Event {
   /// The same for all records with one partition key.
   final int keyHash;
 
+  /// The same for all records of one item.
+  final int itemHash;
+
   /// Whether the function has accepted the record, or the record has been discarded.
   volatile boolean isDone;
 
   Event(LocalStream.Change change, byte[] json) {
     KeySchema schema = change.page().stream().table().schema().keys();
-    AttributeValue key =
-        Objects.requireNonNull(
-            RecordJson.keys(schema, change.record()).get(schema.attributes().getFirst().name()));
-    this.shardId = change.page().shardId(change.record());
+    BinaryItem keys = RecordJson.keys(schema, change.record());
+    AttributeValue key = Objects.requireNonNull(keys.get(schema.attributes().getFirst().name()));
+this.shardId = change.page().shardId(change.record());
     this.sequenceNumber = change.page().sequenceNumber(change.record());
     this.commitMillis = TimeUnit.MICROSECONDS.toMillis(change.record().commitMicros());
     this.json = json;
     this.keyHash = key.hashCode();
+ CRC32C checksum = new CRC32C(); checksum.update(keys.bytes()); this.itemHash = (int) checksum.getValue();
   }
 
   /// Returns the body of a call.

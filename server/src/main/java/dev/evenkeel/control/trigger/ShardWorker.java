@@ -1,5 +1,6 @@
 package dev.evenkeel.control.trigger;
 
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Trigger;
@@ -267,7 +268,7 @@ final class ShardWorker implements Runnable {
   }
 
   private void onLoss(String message) {
-    LOGGER.log(System.Logger.Level.WARNING, "trigger " + runner.trigger.uuid() + ": " + message);
+    LOGGER.log(System.Logger.Level.WARNING, runner.trigger.name() + ": " + message);
     report(it -> it.lost(message, context.nowMillis()));
   }
 
@@ -318,7 +319,8 @@ final class ShardWorker implements Runnable {
         reader.read(isShortOfMemory ? 1 : Math.min(limit, Limits.GET_RECORDS_MAX));
     List<Event> events = new ArrayList<>();
     for (LocalStream.Change change : page) {
-      byte[] json = runner.json.forFunction(change.page(), change.record());
+      KinesisDestination.@Nullable Precision precision = options.precision();
+      byte[] json = precision == null ? runner.json.forFunction(change.page(), change.record()) : runner.json.forKinesis(change.page(), change.record(), precision);
       if (runner.filter.matches(json)) {
         events.add(new Event(change, json));
       }
@@ -354,7 +356,9 @@ final class ShardWorker implements Runnable {
   /// A lane ends early only if the worker has stopped, so no later round can skip its records.
   private void deliver(List<Event> lane, CompletableFuture<Void> end) {
     try {
-      new Invoker(context, runner.trigger, this, runner.calls).deliver(lane);
+      if (runner.trigger.isDestination()) {
+ new KinesisSender(context, runner.trigger, this, runner.calls).deliver(lane);
+ } else { new Invoker(context, runner.trigger, this, runner.calls).deliver(lane); }
     } catch (InterruptedException _) {
       stop();
       Thread.currentThread().interrupt();

@@ -136,7 +136,7 @@ final class TriggerRunner implements Runnable {
 
   /// The checkpoint records the loss for the trigger's status.
   private void onLostShard(String message) {
-    LOGGER.log(System.Logger.Level.WARNING, "trigger " + trigger.uuid() + ": " + message);
+    LOGGER.log(System.Logger.Level.WARNING, trigger.name() + ": " + message);
   }
 
   private StreamConsumer<LocalStream.Change> consumer(LossHandler losses) {
@@ -165,7 +165,7 @@ final class TriggerRunner implements Runnable {
 
   void onFailure(Exception cause) {
     if (!isStopped) {
-      context.telemetry().bugs().reportIfUnexpected("trigger " + trigger.uuid() + " failed", cause);
+      context.telemetry().bugs().reportIfUnexpected(trigger.name() + " failed", cause);
       failure.set(cause);
     }
   }

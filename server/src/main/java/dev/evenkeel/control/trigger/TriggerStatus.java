@@ -1,5 +1,6 @@
 package dev.evenkeel.control.trigger;
 
+import java.time.Instant;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.Symptom;
@@ -33,7 +34,7 @@ public record TriggerStatus(
   /// The lag beyond the batching window that counts as a stall.
   private static final Duration LAG_MAX = Duration.ofMinutes(5);
 
-  private static final Duration LOSS_SHOWN = Duration.ofDays(1);
+  static final Duration LOSS_SHOWN = Duration.ofDays(1);
 
   /// @param hasStream whether the trigger's stream still exists
   static TriggerStatus of(
@@ -93,6 +94,9 @@ public record TriggerStatus(
 
   /// Returns what needs the operator's attention, if anything.
   public Optional<Symptom> symptom(long now) {
+    if (trigger.isDestination() && trigger.state() == Trigger.State.DISABLED) {
+      return symptom("has missed records", trigger.reason());
+    }
     if (trigger.state() == Trigger.State.DISABLED
         && !trigger.reason().equals(Trigger.USER_ACTION)) {
       return symptom(
@@ -105,19 +109,26 @@ public record TriggerStatus(
     if (lagMillis > LAG_MAX.plusSeconds(trigger.delivery().windowSeconds()).toMillis()) {
       return symptom(
           "lags by " + TimeUnit.MILLISECONDS.toMinutes(lagMillis) + " minutes",
-          isFailing ? error : "the function is slower than the writes");
+          isFailing ? error : (trigger.isDestination() ? "delivery" : "the function") + " is slower than the writes");
     }
     return lostMillis > 0 && now - lostMillis < LOSS_SHOWN.toMillis()
-        ? symptom("has missed records", "they were not delivered within the stream's 24 hours")
-        : Optional.empty();
+        ? symptom("has missed records", trigger.isDestination() ? losses() : "they were not delivered within the stream's 24 hours") : Optional.empty(); }
+
+  /// Describes what a Kinesis destination has lost. Returns an empty string if that is nothing.
+  String losses() {
+    if (lostMillis == 0) {
+      return "";
+    }
+    return "Changes were lost, most recently at " + Instant.ofEpochSecond(lostMillis / 1_000)
+        + (discarded == 0 ? ": they expired before their delivery" : ": " + discarded + " did not fit into a record, and any others expired before their delivery");
   }
 
   private Optional<Symptom> symptom(String what, String cause) {
     return Optional.of(
         new Symptom(
             AlarmKind.TRIGGER_STALLED,
-            "trigger " + trigger.uuid(),
-            "the trigger from table " + trigger.table() + " to " + trigger.function() + " " + what,
+            trigger.isDestination() ? "destination " + trigger.uuid() : trigger.name(),
+            (trigger.isDestination() ? trigger.name() : "the trigger from table " + trigger.table() + " to " + trigger.function()) + " " + what,
             cause));
   }
 }

@@ -1,5 +1,7 @@
 package dev.evenkeel.control.trigger;
 
+import java.util.stream.Stream;
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.catalogue.TriggerStore;
@@ -41,13 +43,14 @@ public final class Triggers implements AutoCloseable {
   private static final Backoff POLLS = Backoff.ofMillis(5, 200);
 
   /// The time after which every process knows of a change, and a request that made it has ended.
-  private static final Duration SETTLED = Duration.ofSeconds(3);
+  static final Duration SETTLED = Duration.ofSeconds(3);
 
   private static final int SYMPTOMS_MAX = 20;
 
   private final TriggerContext context;
   private final TriggerStore store;
   private final CopyGuard guard;
+ private final Destinations destinations;
   private final BackgroundTask delivery = BackgroundTask.onDemand("triggers", this::updateRunners);
   private final BackgroundTask upkeep = BackgroundTask.onDemand("trigger-upkeep", this::maintain);
   private final AtomicBoolean isStarted = new AtomicBoolean();
@@ -67,14 +70,15 @@ public final class Triggers implements AutoCloseable {
   public Triggers(TriggerContext context) {
     this.context = context;
     this.store = new TriggerStore(context.system());
-    this.guard =
-        new CopyGuard(
-            context.identity(),
-            HOSTS,
-            isRecovered -> store.all().forEach(trigger -> disable(trigger.uuid(), isRecovered)));
+    this.guard = new CopyGuard(context.identity(), HOSTS, this::onCopy);
+    this.destinations = new Destinations(this, context, guard::check);
   }
 
-  public TriggerContext context() {
+  public Destinations destinations() {
+    return destinations;
+  }
+
+public TriggerContext context() {
     return context;
   }
 
@@ -83,7 +87,9 @@ public final class Triggers implements AutoCloseable {
   }
 
   /// Starts the tasks as soon as the cluster has had a trigger.
-  public void start(TaskRunner runner) {
+  ///
+  /// @param transitionTime how long each transitional status of a Kinesis destination must last
+  public void start(TaskRunner runner, Supplier<Duration> transitionTime) {
     TableSelection table =
         context
             .region()
@@ -94,6 +100,7 @@ public final class Triggers implements AutoCloseable {
         () -> {
           if (!table.isEmpty() && isStarted.compareAndSet(false, true)) {
             startTasks(runner);
+ destinations.start(runner, transitionTime);
           }
         };
     context.telemetry().collect("triggers", this::metrics);
@@ -125,8 +132,7 @@ public final class Triggers implements AutoCloseable {
   /// Makes this process notice a change of the triggers now. Does not block.
   public void wake() {
     delivery.wake();
-    upkeep.wake();
-  }
+    upkeep.wake(); destinations.wake(); }
 
   /// Must be called before a trigger is stored or enabled. Blocks.
   public void prepare() {
@@ -286,8 +292,7 @@ public final class Triggers implements AutoCloseable {
   /// Returns the symptoms as of a few seconds ago. Does not block.
   public List<Symptom> symptoms() {
     isStatusWanted.set(true);
-    return statuses.stream()
-        .flatMap(status -> status.symptom(context.nowMillis()).stream())
+    return Stream.concat(statuses.stream().flatMap(status -> status.symptom(context.nowMillis()).stream()), destinations.symptoms().stream())
         .limit(SYMPTOMS_MAX)
         .toList();
   }
@@ -331,13 +336,15 @@ public final class Triggers implements AutoCloseable {
     }
   }
 
+  private void onCopy(boolean isRecovered) {
+    String reason = isRecovered ? "The cluster was recovered from the loss of a quorum" : "The cluster runs on copied data directories";
+    store.mappings().forEach(trigger -> disable(trigger.uuid(), isRecovered, reason));
+    destinations.disableAll(reason);
+  }
+
   /// A recovery may have cut a partition's log below a checkpoint, so the trigger begins again.
-  private void disable(String uuid, boolean isRecovered) {
-    String reason =
-        isRecovered
-            ? "The cluster was recovered from the loss of a quorum"
-            : "The cluster runs on copied data directories";
-    store.change(
+  private void disable(String uuid, boolean isRecovered, String reason) {
+store.change(
         uuid,
         trigger -> {
           Trigger next = isRecovered ? trigger.rewound(trigger.streamArn()) : trigger;

@@ -54,6 +54,10 @@ public final class SchemaCodec {
   /// Like the previous version, and ends with the [Replication]. Only global tables use it.
   private static final int PARTITION_VERSION_GLOBAL = 0x03;
 
+  /// Like the previous version, but a flag precedes the [Replication], and the hidden stream of a
+  /// Kinesis destination follows. Only tables with such a stream use it.
+  private static final int PARTITION_VERSION_CAPTURED = 0x04;
+
   /// Encoded by list index, so only append new values.
   private static final List<Replication.Mode> MODES =
       List.of(Replication.Mode.FILLING, Replication.Mode.WRITABLE, Replication.Mode.READ_ONLY);
@@ -99,14 +103,12 @@ public final class SchemaCodec {
   /// Encodes a partition schema. Storage and requests use the same encoding.
   public static byte[] encode(PartitionSchema schema) {
     @Nullable Replication replication = schema.replication();
-    boolean isDivided =
-        replication != null
-            || schema.globalIndexes().stream()
+    @Nullable StreamSettings capture = schema.capture();
+ boolean isDivided = capture != null || replication != null || schema.globalIndexes().stream()
                 .anyMatch(index -> index.partitioning().initialCount() > 1);
     WireWriter out =
         new WireWriter(BYTES_TYPICAL)
-            .int8(
-                replication != null
+            .int8(capture != null ? PARTITION_VERSION_CAPTURED : replication != null
                     ? PARTITION_VERSION_GLOBAL
                     : isDivided ? PARTITION_VERSION_DIVIDED : PARTITION_VERSION);
     out.int64(schema.generation()).varint(schema.globalIndexes().size());
@@ -126,10 +128,11 @@ public final class SchemaCodec {
     if (expiry != null) {
       out.text(expiry);
     }
-    if (replication != null) {
+    if (capture != null) { out.bool(replication != null); }
+ if (replication != null) {
       out.int64(replication.id()).varint(replication.self()).int64(replication.membership());
-      out.list(replication.peers(), out::varint).oneOf(MODES, replication.mode());
-    }
+      out.list(replication.peers(), out::varint).oneOf(MODES, replication.mode()); }
+ if (capture != null) { write(capture, out); }
     return out.finish();
   }
 
@@ -195,7 +198,8 @@ public final class SchemaCodec {
     WireReader in = new WireReader(encoded);
     int version = in.int8();
     boolean isGlobal = version == PARTITION_VERSION_GLOBAL;
-    boolean isDivided = isGlobal || version == PARTITION_VERSION_DIVIDED;
+    boolean isCaptured = version == PARTITION_VERSION_CAPTURED;
+ boolean isDivided = isGlobal || isCaptured || version == PARTITION_VERSION_DIVIDED;
     if (version != PARTITION_VERSION && !isDivided) {
       throw in.malformed("unknown partition schema format version " + version);
     }
@@ -207,9 +211,10 @@ public final class SchemaCodec {
     }
     StreamSettings stream = in.bool() ? stream(in) : null;
     String expiry = in.bool() ? in.text() : null;
-    Replication replication = isGlobal ? replication(in) : null;
+    Replication replication = isGlobal || (isCaptured && in.bool()) ? replication(in) : null;
+ StreamSettings capture = isCaptured ? stream(in) : null;
     in.end();
-    return new PartitionSchema(generation, indexes, stream, expiry, replication);
+    return new PartitionSchema(generation, indexes, stream, expiry, replication, capture);
   }
 
   /// Returns an index's initial partitioning. Every replica of a table decodes the same one, and a

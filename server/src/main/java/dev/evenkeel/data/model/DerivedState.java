@@ -33,7 +33,7 @@ public record DerivedState(
   /// Returns the schema to send to the table's partitions. It omits indexes that are being deleted.
   public PartitionSchema schema() {
     return new PartitionSchema(
-        generation, maintained(), streams.current(), expiryAttribute(), replication(global));
+        generation, maintained(), streams.current(), expiryAttribute(), replication(global), streams.capture());
   }
 
   private static @Nullable Replication replication(@Nullable GlobalTable global) {
@@ -86,6 +86,15 @@ public record DerivedState(
   /// Replaces the streams and increments the generation.
   public DerivedState withStreams(TableStreams next) {
     return new DerivedState(generation + 1, configured, globalIndexes, next, expiry, global);
+  }
+
+  /// Adds or replaces a Kinesis destination, and increments the generation if that affects the
+  /// partitions. Any other destination must have ended.
+  public DerivedState withDestination(KinesisDestination destination) {
+    TableStreams next = streams.withDestination(destination);
+    return Objects.equals(next.capture(), streams.capture())
+        ? new DerivedState(generation, configured, globalIndexes, next, expiry, global)
+        : withStreams(next);
   }
 
   /// Replaces a stream's tags and policy, which do not affect the partitions.

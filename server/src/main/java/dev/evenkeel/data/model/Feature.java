@@ -46,6 +46,7 @@ public enum Feature {
   ARCHIVE_PROGRESS(6, "reporting what a disaster would lose"),
   STAND_INS(6, "waiting for a failed node before its replicas are rebuilt"),
   CLUSTER_SETTINGS(6, "cluster settings"),
+  KINESIS_DESTINATIONS(6, "Kinesis destinations, and queues as failure destinations"),
   SHARD_ROLLOVER(6, "shards that roll over, and unique sequence numbers"),
   LAMBDA_BASIC_POLICY(6, "the policy AWSLambdaBasicExecutionRole");
 

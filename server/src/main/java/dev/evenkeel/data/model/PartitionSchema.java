@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 /// @param stream the enabled stream, or null
 /// @param expiryAttribute the name of the TTL attribute, or null
 /// @param replication null unless the table is global
+/// @param capture the hidden stream that feeds a Kinesis destination, or null
 public record PartitionSchema(
     long generation,
     List<GlobalIndex> globalIndexes,
     @Nullable StreamSettings stream,
     @Nullable String expiryAttribute,
-    @Nullable Replication replication) {
+    @Nullable Replication replication, @Nullable StreamSettings capture) {
   /// No indexes, stream or TTL.
   public static final PartitionSchema NONE = new PartitionSchema(0, List.of(), null, null);
 
@@ -29,13 +30,13 @@ public record PartitionSchema(
     globalIndexes = List.copyOf(globalIndexes);
   }
 
-  /// Creates the schema of a regional table.
+  /// Creates the schema of a regional table without a Kinesis destination.
   public PartitionSchema(
       long generation,
       List<GlobalIndex> globalIndexes,
       @Nullable StreamSettings stream,
       @Nullable String expiryAttribute) {
-    this(generation, globalIndexes, stream, expiryAttribute, null);
+    this(generation, globalIndexes, stream, expiryAttribute, null, null);
   }
 
   /// Whether the partition no longer serves item reads or writes. A router may still have the
@@ -46,6 +47,6 @@ public record PartitionSchema(
 
   /// Whether each item change produces a change record.
   public boolean recordsChanges() {
-    return stream != null || !globalIndexes.isEmpty();
+    return stream != null || capture != null || !globalIndexes.isEmpty();
   }
 }

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// @param current the enabled stream, or null
 /// @param ended the disabled streams, oldest first
 /// @param metadata the tags and policies of the streams that have any, by label
+/// @param destinations the Kinesis destinations, oldest first. All but the last have ended.
 public record TableStreams(
-    @Nullable StreamSettings current, List<Ended> ended, Map<String, ResourceMetadata> metadata) {
+    @Nullable StreamSettings current, List<Ended> ended, Map<String, ResourceMetadata> metadata, List<KinesisDestination> destinations) {
   public static final TableStreams NONE = new TableStreams(null, List.of());
 
   /// How long a stream record remains readable by default, and how long a disabled stream is
@@ -28,6 +29,9 @@ public record TableStreams(
 
   /// How long a shard iterator stays valid.
   public static final Duration ITERATOR_LIFETIME = Duration.ofMinutes(15);
+
+  /// Destinations that have ended stay listed, so their number needs a limit.
+  private static final int DESTINATIONS_MAX = 10;
 
   private static final DateTimeFormatter LABEL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
@@ -38,12 +42,12 @@ public record TableStreams(
   public record Ended(StreamSettings settings, long endedMillis) {}
 
   public TableStreams {
-    ended = List.copyOf(ended);
+    ended = List.copyOf(ended); destinations = List.copyOf(destinations);
     metadata = Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
   }
 
   public TableStreams(@Nullable StreamSettings current, List<Ended> ended) {
-    this(current, ended, Map.of());
+    this(current, ended, Map.of(), List.of());
   }
 
   public ResourceMetadata metadata(String label) {
@@ -54,7 +58,7 @@ public record TableStreams(
     Map<String, ResourceMetadata> all = new HashMap<>(metadata);
     all.put(label, next);
     all.remove(label, ResourceMetadata.NONE);
-    return new TableStreams(current, ended, all);
+    return new TableStreams(current, ended, all, destinations);
   }
 
   /// Ends the current stream, if any, and optionally starts a new one.
@@ -74,8 +78,49 @@ public record TableStreams(
     remaining.keySet().retainAll(kept.stream().map(former -> former.settings.label()).toList());
     return new TableStreams(
         view == null ? null : new StreamSettings(LABEL.format(Instant.ofEpochMilli(created)), view),
-        kept,
-        remaining);
+        kept, remaining, destinations); }
+
+  /// Returns the destination that has not ended, or null.
+  public @Nullable KinesisDestination destination() {
+    return destinations.isEmpty() || destinations.getLast().hasEnded() ? null : destinations.getLast();
+  }
+
+  /// Returns the hidden stream that takes new changes for a destination, or null.
+  public @Nullable StreamSettings capture() {
+    @Nullable KinesisDestination destination = destination();
+    return destination != null && destination.captures() ? destination.hiddenStream() : null;
+  }
+
+  /// Returns the label for the hidden stream of a new destination.
+  public String nextHiddenLabel(long nowMillis) {
+    long after = destinations.isEmpty() ? 0 : createdMillis(destinations.getLast().label());
+    return LABEL.format(Instant.ofEpochMilli(Math.max(nowMillis, after + 1))) + StreamSettings.HIDDEN;
+  }
+
+  /// Makes a destination the last, in place of any for the same data stream.
+  TableStreams withDestination(KinesisDestination next) {
+    List<KinesisDestination> all = new ArrayList<>(destinations);
+    all.removeIf(each -> each.streamArn().equals(next.streamArn()));
+    all.add(next);
+    return new TableStreams(current, ended, metadata, all.subList(Math.max(0, all.size() - DESTINATIONS_MAX), all.size()));
+  }
+
+  /// Like [#all(long, Duration)], followed by a hidden stream that may have undelivered records.
+  public List<StreamSettings> retained(long nowMillis, Duration retention) {
+    List<StreamSettings> all = new ArrayList<>(all(nowMillis, retention));
+    @Nullable KinesisDestination destination = destination();
+    if (destination != null && (destination.captures() || destination.changedMillis() >= nowMillis - retention.toMillis())) {
+      all.add(destination.hiddenStream());
+    }
+    return all;
+  }
+
+  /// Returns when the newest stream began, hidden or not, in epoch milliseconds; 0 if there is none.
+  public long latestStartMillis() {
+    @Nullable StreamSettings latest = latest();
+    return Math.max(
+        latest == null ? 0 : createdMillis(latest.label()),
+        destinations.isEmpty() ? 0 : createdMillis(destinations.getLast().label()));
   }
 
   /// Returns the streams that are readable at the given time, oldest first.
@@ -100,7 +145,7 @@ public record TableStreams(
 
   /// Returns the creation time encoded in a stream label, in epoch milliseconds.
   public static long createdMillis(String label) {
-    return LocalDateTime.parse(label).toInstant(ZoneOffset.UTC).toEpochMilli();
+    return LocalDateTime.parse(label.replace(StreamSettings.HIDDEN, "")).toInstant(ZoneOffset.UTC).toEpochMilli();
   }
 
   private List<Ended> readable(long nowMillis, Duration retention) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// An event source mapping: it delivers the records of a stream to a function.
+/// An event source mapping: it delivers the records of a stream to a function. A [KinesisDestination] also has a trigger, which clients do not see.
 ///
-/// @param function the function's name, with its qualifier if it has one
+/// @param function the function's name, with its qualifier if it has one; or the ARN of the Kinesis data stream
 /// @param startsAtLatest whether the starting position is `LATEST` instead of `TRIM_HORIZON`
 /// @param reason why the state last changed
 /// @param modifiedMillis the time of that change or of the last update, in epoch milliseconds
@@ -37,6 +37,8 @@ public record Trigger(
   /// @param ageSecondsMax −1 for no limit
   /// @param filters EventBridge patterns, one of which a record must match; empty for all records
   /// @param failureBucket the bucket for discarded batches, or null
+  /// @param failureQueue the ARN of the queue for reports of discarded batches, or null
+  /// @param precision null unless the records go to Kinesis
   public record Delivery(
       int batchSize,
       int windowSeconds,
@@ -46,9 +48,21 @@ public record Trigger(
       boolean bisects,
       boolean reportsItemFailures,
       List<String> filters,
-      @Nullable String failureBucket) {
+      @Nullable String failureBucket, @Nullable String failureQueue, KinesisDestination.@Nullable Precision precision) {
     public static final Delivery DEFAULT =
-        new Delivery(100, 0, 1, -1, -1, false, false, List.of(), null);
+        new Delivery(100, 0, 1, -1, -1, false, false, List.of(), null, null, null);
+
+    /// The maximum number of records in one PutRecords.
+    private static final int KINESIS_BATCH = 500;
+
+    public static Delivery toKinesis(KinesisDestination.Precision precision) {
+      return new Delivery(KINESIS_BATCH, 0, 1, -1, -1, false, false, List.of(), null, null, precision);
+    }
+
+    /// Returns the ARN of the bucket or queue for discarded batches, or null.
+    public @Nullable String failureArn() {
+      return failureBucket == null ? failureQueue : "arn:aws:s3:::" + failureBucket;
+    }
   }
 
   /// Names the trigger's checkpoints.
@@ -63,6 +77,16 @@ public record Trigger(
   /// Returns the name of the stream's table.
   public String table() {
     return streamArn.substring(streamArn.indexOf('/') + 1, streamArn.lastIndexOf("/stream/"));
+  }
+
+  /// Whether the trigger belongs to a [KinesisDestination].
+  public boolean isDestination() {
+    return delivery.precision != null;
+  }
+
+  /// Returns a noun phrase for messages.
+  public String name() {
+    return isDestination() ? "the Kinesis destination of table " + table() : "trigger " + uuid;
   }
 
   /// Whether records are being delivered.

@@ -31,6 +31,11 @@ public interface Imitation {
 
   default void checkDeletion(Table table) {}
 
+  /// Returns how long each transitional status of a Kinesis destination must last.
+  default Duration transitionTime() {
+    return Duration.ZERO;
+  }
+
   /// Whether Contributor Insights is still being enabled or disabled.
   ///
   /// @param id the ID of the table or global index

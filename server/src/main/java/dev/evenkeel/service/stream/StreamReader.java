@@ -177,11 +177,10 @@ public final class StreamReader {
   /// table.
   private boolean isPublic(TableStream stream) {
     Table table = stream.table();
-    return catalogue.owner(table.id()) != null
-        || table.derivedState().streams().metadata(stream.settings().label()).policy() == null;
+    return !stream.settings().isHidden() && (catalogue.owner(table.id()) != null || table.derivedState().streams().metadata(stream.settings().label()).policy() == null);
   }
 
-  /// Like [#find(String)], for a reader that was authorized while the table existed.
+  /// Like [#find(String)], for a reader that was authorized while the table existed. It also finds the hidden stream of a Kinesis destination.
   public @Nullable TableStream findRetained(String arn) {
     StreamCursor cursor = StreamCursor.of(arn);
     TableStream found = find(arn, catalogue.find(cursor.table()));
@@ -199,7 +198,7 @@ public final class StreamReader {
 
   private List<TableStream> streams(Table table) {
     TableStreams streams = table.derivedState().streams();
-    return streams.all(clock.wallMillis(), retention).stream()
+    return streams.retained(clock.wallMillis(), retention).stream()
         .map(settings -> new TableStream(table, settings))
         .toList();
   }
@@ -435,19 +434,26 @@ public final class StreamReader {
 
   /// Returns a record's ID, which is the same for every read. See the package documentation.
   public String eventId(Records page, ChangeRecord record) {
-    ByteBuffer bytes = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES);
-    bytes.putLong(page.group).putLong(record.position().slot()).putInt(record.position().number());
-    String local = HexFormat.of().formatHex(bytes.array());
-    ClusterVersion.State version = catalogue.version();
-    if (!version.hasUniqueEventId(commitMillis(record))) {
-      return local;
-    }
-    String global = page.stream.table().identity().uuid() + page.stream.settings().label() + local;
-    global += details(version, record);
-    return UUID.nameUUIDFromBytes(global.getBytes(UTF_8)).toString().replace("-", "");
+    return catalogue.version().hasUniqueEventId(commitMillis(record))
+        ? eventUuid(page, record).toString().replace("-", "")
+        : localEventId(page, record);
   }
 
-  /// Tells apart the changes that copies of a partition have at the same position. Their commit
+  /// Returns a record's globally unique ID.
+  public UUID eventUuid(Records page, ChangeRecord record) {
+    ClusterVersion.State version = catalogue.version();
+    String global = page.stream.table().identity().uuid() + page.stream.settings().label() + localEventId(page, record);
+    global += details(version, record);
+    return UUID.nameUUIDFromBytes(global.getBytes(UTF_8));
+  }
+
+  private static String localEventId(Records page, ChangeRecord record) {
+    ByteBuffer bytes = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES);
+    bytes.putLong(page.group).putLong(record.position().slot()).putInt(record.position().number());
+    return HexFormat.of().formatHex(bytes.array());
+  }
+
+/// Tells apart the changes that copies of a partition have at the same position. Their commit
   /// times can be equal too, if a clock was ahead when the copy was made.
   private static String details(ClusterVersion.State version, ChangeRecord record) {
     if (!version.hasDatedEventId(commitMillis(record))) {

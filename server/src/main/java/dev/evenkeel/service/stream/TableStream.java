@@ -43,7 +43,8 @@ public record TableStream(Table table, StreamSettings settings) {
   }
 
   public Status status() {
-    boolean on = settings.equals(table.derivedState().streams().current());
+    TableStreams streams = table.derivedState().streams();
+ boolean on = settings.equals(streams.current()) || settings.equals(streams.capture());
     if (table.derivedState().isConfigured()) {
       return on ? Status.ENABLED : Status.DISABLED;
     }
@@ -100,7 +101,7 @@ public record TableStream(Table table, StreamSettings settings) {
 
   /// Returns the groups of all partitions whose change records are retained, including split
   /// parents.
-  List<Long> groups() {
+  public List<Long> groups() {
     List<Long> groups = new ArrayList<>(partitioning().groups());
     partitioning().retained().forEach(parent -> groups.add(parent.group()));
     return groups;

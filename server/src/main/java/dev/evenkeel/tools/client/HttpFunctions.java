@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// Calls functions over HTTP or HTTPS. A URL whose path ends in `/invocations` follows Lambda's
 /// Invoke API, and any other is a webhook.
 public final class HttpFunctions implements FunctionTransport, AutoCloseable {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  
 
   /// Lambda's limit, which is enough to list 10,000 failed records.
   private static final int RESPONSE_BYTES_MAX = 6 << 20;
@@ -51,17 +51,13 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
 
   private final SortedMap<String, URI> urls;
   private final Duration timeout;
-  private final Trust trust;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final SharedHttpClient client;
 
-  /// Created on first use, because it starts a thread. Guarded by `lock`.
-  private @Nullable HttpClient client;
-
-  /// @param urls by function name; a user name and password are sent by basic authentication
+/// @param urls by function name; a user name and password are sent by basic authentication
   public HttpFunctions(Map<String, URI> urls, Duration timeout, Trust trust) {
     this.urls = new TreeMap<>(urls);
     this.timeout = timeout;
-    this.trust = trust;
+    this.client = new SharedHttpClient(trust);
   }
 
   @Override
@@ -75,19 +71,15 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
     String host = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
     AtomicBoolean wasSent = new AtomicBoolean();
     CompletableFuture<HttpResponse<String>> pending =
-        client()
-            .sendAsync(
-                request(url, event, wasSent),
-                HttpResponse.BodyHandlers.limiting(
-                    HttpResponse.BodyHandlers.ofString(UTF_8), RESPONSE_BYTES_MAX));
-    try {
+        client.send(request(url, event, wasSent), RESPONSE_BYTES_MAX);
+try {
       return result(url, host, pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException _) {
       return wasSent.get()
           ? Failed.inFunction(0, "timed out after " + timeout.toSeconds() + " s")
           : new Unavailable("cannot reach " + host + " (the connection timed out)");
     } catch (ExecutionException e) {
-      return new Unavailable("cannot reach " + host + " (" + reason(e.getCause()) + ")");
+      return new Unavailable("cannot reach " + host + " (" + SharedHttpClient.reason(e.getCause()) + ")");
     } finally {
       pending.cancel(true);
     }
@@ -153,43 +145,5 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
     }
   }
 
-  private static String reason(@Nullable Throwable failure) {
-    return switch (failure) {
-      case SSLException tls -> Trust.reason(tls);
-      case ConnectException _ -> "the connection was refused, or the host is unknown";
-      case null -> "unknown error";
-      default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-    };
-  }
-
-  private HttpClient client() {
-    lock.lock();
-    try {
-      if (client == null) {
-        client =
-            HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .sslContext(trust.context())
-                .executor(Runnable::run)
-                .build();
-      }
-      return client;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  @Override
-  public void close() {
-    lock.lock();
-    try {
-      if (client != null) {
-        client.shutdownNow();
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
+  @Override public void close() { client.close(); }
 }

@@ -26,7 +26,7 @@ public final class Signer {
   /// The length of a signature in characters.
   public static final int SIGNATURE_LENGTH = 64;
 
-  /// The media type of every request.
+  /// The media type of every request to DynamoDB.
   public static final String CONTENT_TYPE = "application/x-amz-json-1.0";
 
   private static final DateTimeFormatter STAMP =
@@ -34,7 +34,8 @@ public final class Signer {
   private static final String UNSIGNED = "0".repeat(SIGNATURE_LENGTH);
 
   private final @Nullable Credentials credentials;
-  private final String region;
+  private final Service service;
+ private final String region;
   private final String host;
   private final InstantSource clock;
   private final MessageDigest sha256;
@@ -45,8 +46,21 @@ public final class Signer {
   private String day = "";
   private byte[] signingKey = new byte[0];
 
-  public Signer(
-      @Nullable Credentials credentials, String region, String host, InstantSource clock) {
+  /// @param name the service's name in a signature
+  /// @param targetPrefix what precedes an operation's name in `X-Amz-Target`
+  public record Service(String name, String contentType, String targetPrefix) {
+    public static final Service KINESIS = new Service("kinesis", "application/x-amz-json-1.1", "Kinesis_20131202.");
+    public static final Service SQS = new Service("sqs", CONTENT_TYPE, "AmazonSQS.");
+    private static final Service DYNAMODB = new Service("dynamodb", CONTENT_TYPE, "DynamoDB_20120810.");
+  }
+
+  /// Creates a signer for DynamoDB.
+  public Signer(@Nullable Credentials credentials, String region, String host, InstantSource clock) {
+    this(Service.DYNAMODB, credentials, region, host, clock);
+  }
+
+  Signer(Service service, @Nullable Credentials credentials, String region, String host, InstantSource clock) {
+    this.service = service;
     this.credentials = credentials;
     this.region = region;
     this.host = host;
@@ -113,7 +127,7 @@ public final class Signer {
         + day
         + '/'
         + region
-        + "/dynamodb/aws4_request, SignedHeaders="
+        + '/' + service.name + "/aws4_request, SignedHeaders="
         + signedHeaders()
         + ", Signature=";
   }
@@ -137,7 +151,7 @@ public final class Signer {
     }
     sha256.update(message, from, message.length - from);
     String canonical = request + canonicalRequest(target, hex(sha256.digest()));
-    String scope = day + '/' + region + "/dynamodb/aws4_request";
+    String scope = day + '/' + region + '/' + service.name + "/aws4_request";
     String hash = hex(sha256.digest(canonical.getBytes(UTF_8)));
     return hex(hmac(signingKey, "AWS4-HMAC-SHA256\n" + stamp + '\n' + scope + '\n' + hash));
   }
@@ -145,7 +159,7 @@ public final class Signer {
   private String canonicalRequest(String target, String bodyHash) {
     String token = sessionToken();
     return "\n\ncontent-type:"
-        + CONTENT_TYPE
+        + service.contentType
         + "\nhost:"
         + host
         + "\nx-amz-date:"
@@ -168,7 +182,7 @@ public final class Signer {
   private byte[] signingKey(String secret) {
     byte[] key = hmac(("AWS4" + secret).getBytes(UTF_8), day);
     key = hmac(key, region);
-    key = hmac(key, "dynamodb");
+    key = hmac(key, service.name);
     return hmac(key, "aws4_request");
   }
 

@@ -275,6 +275,16 @@ final class Intrinsics {
     return id;
   }
 
+  /// Returns the name of a data stream or a queue.
+  private String nameOf(String id, String property) throws SyntaxException {
+    @Nullable String given = project.value(id);
+    if (given != null) {
+      return given;
+    }
+    AttributeValue name = resolve(at(template, "Resources", id, "Properties", property));
+    return name instanceof Null ? id : scalar(name);
+  }
+
   private boolean isUnnamedTable(String id) {
     AttributeValue resource = at(template, "Resources", id);
     try {
@@ -306,6 +316,12 @@ final class Intrinsics {
     @Nullable String given = project.value(path);
     if (given != null) {
       return new S(given);
+    }
+    if (path.endsWith(".Arn") && type.equals("AWS::Kinesis::Stream")) {
+      return new S("arn:aws:kinesis" + prefix + "stream/" + nameOf(id, "Name"));
+    }
+    if (path.endsWith(".Arn") && type.equals("AWS::SQS::Queue")) {
+      return new S("arn:aws:sqs" + prefix + nameOf(id, "QueueName"));
     }
     String prefixOfOutput = id + ".Outputs.";
     @Nullable Intrinsics child = path.startsWith(prefixOfOutput) ? nested(id) : null;

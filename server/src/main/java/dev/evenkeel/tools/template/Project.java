@@ -38,6 +38,7 @@ public final class Project {
   private final Map<String, Table> tables = new LinkedHashMap<>();
   private final List<Items> items = new ArrayList<>();
   private final List<Trigger> triggers = new ArrayList<>();
+ private final List<Destination> destinations = new ArrayList<>();
   private final Set<String> unusedValues;
 
   /// @param values of parameters and variables, and the names of resources by logical ID
@@ -62,7 +63,10 @@ public final class Project {
   /// @param inline null if the whole file consists of this table's items
   public record Items(Path file, String table, @Nullable List<AttributeValue> inline) {}
 
-  /// @param options members of CreateEventSourceMapping
+  /// @param specification the members of `KinesisStreamSpecification`
+ public record Destination(Path file, String table, Map<String, AttributeValue> specification) {}
+
+ /// @param options members of CreateEventSourceMapping
   public record Trigger(
       Path file, String table, String function, Map<String, AttributeValue> options) {}
 
@@ -143,7 +147,9 @@ public final class Project {
     return triggers;
   }
 
-  public Set<String> unusedValues() {
+  public List<Destination> destinations() { return destinations; }
+
+ public Set<String> unusedValues() {
     return unusedValues;
   }
 
@@ -172,7 +178,9 @@ public final class Project {
     items.add(more);
   }
 
-  void addTrigger(Trigger trigger) {
+  void addDestination(Destination destination) { destinations.add(destination); }
+
+ void addTrigger(Trigger trigger) {
     triggers.add(trigger);
   }
 

@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class Template {
   private static final String SIMPLE_TABLE = "AWS::Serverless::SimpleTable";
   private static final String GLOBAL_TABLE = "AWS::DynamoDB::GlobalTable";
-  private static final List<String> STACKS =
+  private static final String KINESIS = "KinesisStreamSpecification";
+ private static final String ON_FAILURE = "DestinationConfig";
+ private static final List<String> STACKS =
       List.of("AWS::CloudFormation::Stack", "AWS::Serverless::Application");
   private static final Pattern STREAM_ARN = Pattern.compile("arn:[^/]*:table/([^/]+)/stream/.*");
 
@@ -126,8 +128,7 @@ final class Template {
           only(
               members(at(resource, "Properties", "Replicas", "0")),
               "DeletionProtectionEnabled",
-              "TableClass",
-              "Tags"));
+              "TableClass", KINESIS, "Tags"));
       // Its capacity would depend on auto scaling, and is reported as left out.
       rest.put("BillingMode", new S("PAY_PER_REQUEST"));
     }
@@ -142,6 +143,8 @@ final class Template {
     rest.remove("TableName");
     request.put("TableName", new S(intrinsics.nameOf(id)));
     takeOptional(rest, "Tags", request);
+ Map<String, AttributeValue> kinesis = new HashMap<>();
+ takeOptional(rest, KINESIS, kinesis);
     if (type.equals(SIMPLE_TABLE)) {
       expandSimpleTable(request);
     }
@@ -152,7 +155,10 @@ final class Template {
             rest.put(name + " (outside Properties)", value);
           }
         });
-    project.addTable(file, M.of(request), names(id), rest.keySet());
+    String table = project.addTable(file, M.of(request), names(id), rest.keySet());
+    if (kinesis.containsKey(KINESIS)) {
+      project.addDestination(new Project.Destination(file, table, members(kinesis.get(KINESIS))));
+    }
   }
 
   /// Removes some properties, and returns their values.
@@ -261,8 +267,12 @@ final class Template {
     rest.remove("FunctionName");
     Map<String, AttributeValue> request = take(rest, TRIGGER_PROPERTIES);
 
+    Map<String, AttributeValue> failures = new HashMap<>();
+    takeOptional(rest, ON_FAILURE, failures);
+
     Set<String> leftOut = new TreeSet<>(rest.keySet());
     request = RequestMembers.typed(request, leftOut::add);
+    request.putAll(failures);
     project.reportLeftOut(file, "trigger " + id, leftOut);
     project.addTrigger(new Project.Trigger(file, stream.group(1), configured.get(), request));
   }

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.transfer;
 
+import java.util.function.Consumer;
 import static dev.evenkeel.tools.client.Responses.isTrue;
 import static dev.evenkeel.tools.client.Responses.members;
 import static dev.evenkeel.tools.client.Responses.text;
@@ -69,7 +70,42 @@ public final class InitialTables {
       throw new IllegalStateException(e.getCause());
     }
     for (Project.Trigger trigger : project.triggers()) {
-      create(trigger, server, options);
+      create(trigger, server, options); }
+    for (Project.Destination destination : project.destinations()) {
+      enable(destination, server, options);
+    } }
+
+  /// A project must also start without its data stream, so a failed enabling is only a warning.
+  private static void enable(Project.Destination destination, Server server, Project.Options options) throws InterruptedException {
+    String name = "the Kinesis destination of table " + destination.table();
+    DestinationSetup setup = new DestinationSetup(destination.table(), destination.specification());
+    try {
+      if (setup.exists(server)) {
+        options.notes().accept(name + " already exists, and is left alone");
+        return;
+      }
+      String problem = setup.enable(server);
+      if (problem.isEmpty()) {
+        options.notes().accept("enabled " + name);
+      } else {
+        options.warnings().accept(name + " is " + problem);
+      }
+    } catch (ClientException e) {
+      options.warnings().accept("left out " + name + ": " + e.reason());
+    }
+  }
+
+  /// A project must also start without its queue, so a rejected failure destination is left out.
+  private static void createMapping(Map<String, AttributeValue> request, Server server, Consumer<String> warnings) throws ClientException, InterruptedException {
+    try {
+      server.call("Lambda.CreateEventSourceMapping", M.of(request));
+    } catch (ClientException e) {
+      Map<String, AttributeValue> rest = new HashMap<>(request);
+      if (rest.remove("DestinationConfig") == null) {
+        throw e;
+      }
+      server.call("Lambda.CreateEventSourceMapping", M.of(rest));
+      warnings.accept(e.reason());
     }
   }
 
@@ -91,8 +127,7 @@ public final class InitialTables {
       Map<String, AttributeValue> request = new HashMap<>(trigger.options());
       request.put("FunctionName", new S(trigger.function()));
       request.put("EventSourceArn", new S(text(table.get("LatestStreamArn"))));
-      server.call("Lambda.CreateEventSourceMapping", M.of(request));
-      options.notes().accept("created " + name);
+      createMapping(request, server, reason -> options.warnings().accept("left out the DestinationConfig of " + name + ": " + reason)); options.notes().accept("created " + name);
     } catch (ClientException e) {
       if (!e.code().equals("ResourceConflictException")) {
         throw ProjectFiles.problem(trigger.file(), name + ": " + e.reason());

@@ -54,7 +54,7 @@ public final class SavedTables {
       TableDefinition definition,
       List<AttributeValue> tags,
       List<byte[]> batches,
-      List<Map<String, AttributeValue>> triggers) {}
+      List<Map<String, AttributeValue>> triggers, @Nullable DestinationSetup destination) {}
 
   private final List<Table> tables = new ArrayList<>();
   private long bytes;
@@ -118,8 +118,7 @@ public final class SavedTables {
             triggers.stream()
                 .map(Responses::members)
                 .filter(each -> text(each.get("EventSourceArn")).equals(stream))
-                .map(SavedTables::trigger)
-                .toList()));
+                .map(SavedTables::trigger) .toList(), DestinationSetup.of(name, server)));
   }
 
   /// The function has already received the saved items, so its trigger starts after them.
@@ -234,6 +233,10 @@ public final class SavedTables {
     @Nullable AttributeValue expiry = table.definition.expiry();
     if (expiry != null) {
       server.call("UpdateTimeToLive", object("TableName", name, TableDefinition.EXPIRY, expiry));
+    }
+    if (table.destination != null) {
+      // The data stream has already received the saved items. A failure shows in the destination's status.
+      var _ = table.destination.enable(server);
     }
     // A tag can make the table throttle, so the tags follow the items.
     if (!table.tags.isEmpty()) {

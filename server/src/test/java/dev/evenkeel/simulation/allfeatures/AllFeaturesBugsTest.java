@@ -99,6 +99,15 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.TRIGGERED)),
+        mutant("a record that Kinesis has throttled counts as delivered")
+            .patch(
+                "control/trigger/KinesisSender.java",
+                "pending.removeIf(event -> event.isDone);",
+                "pending.forEach(event -> event.isDone = true); pending.clear();")
+            .caughtBy(plan(Procedure.BACK_UP).seed(1), broken(Guarantee.STREAMED)),
+        mutant("a clone keeps its Kinesis destinations")
+            .patch("control/trigger/Triggers.java", "destinations.disableAll(reason);", "")
+            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.STREAMED)),
         mutant("a rollover moves the end of the previous shard")
             .patch(
                 "replication/partition/StreamBounds.java",

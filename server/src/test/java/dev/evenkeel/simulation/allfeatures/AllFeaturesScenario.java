@@ -78,6 +78,7 @@ public final class AllFeaturesScenario {
         all.sleep(2 * SECOND);
       }
       cluster.triggers.ensure();
+      cluster.destinations.ensure();
       CheckedVectors.ensure(cluster.calls, Cluster.ORDERS);
     }
     CheckedVectors.ensure(first.calls, Site.TABLE);
@@ -104,6 +105,7 @@ public final class AllFeaturesScenario {
     all.note(step.procedure() + " in " + cluster.name());
     step.procedure().run(cluster);
     all.clusters.forEach(each -> each.triggers.ensure());
+    all.clusters.forEach(each -> each.destinations.ensure());
     if (all.random.nextBoolean()) {
       all.note("checking");
       all.clusters.forEach(this::check);
@@ -134,6 +136,7 @@ public final class AllFeaturesScenario {
       check(cluster);
       all.any(cluster.tables.values()).checkIndexes();
       cluster.triggers.check();
+      cluster.destinations.check();
       cluster.resources.checkRevoked();
       all.eventually(() -> {
         ClientResponse jobs = cluster.calls.ok("ListJobs", "{}");

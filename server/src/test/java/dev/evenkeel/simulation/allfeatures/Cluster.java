@@ -54,6 +54,7 @@ final class Cluster {
   final SortedMap<String, CheckedTable> tables = new TreeMap<>();
   final Resources resources;
   final CheckedTriggers triggers;
+  final CheckedDestinations destinations;
   final Housekeeping housekeeping;
   final SettingChanges settings;
 
@@ -105,6 +106,7 @@ final class Cluster {
     this.clock = new RegionClock(SimulatedClock.WALL_MICROS_AT_START + deployment.advancedMicros());
     this.resources = new Resources(this);
     this.triggers = new CheckedTriggers(this);
+    this.destinations = new CheckedDestinations(this);
     this.housekeeping = new Housekeeping(this);
     this.settings = new SettingChanges(this);
     region.clockError(deployment.advancedMicros());

@@ -58,6 +58,7 @@ final class DirectoryCopies {
     all.sleepUpTo(2 * SECOND);
     clone.region.nodes().forEach(ZonedNode::stop);
     clone.triggers.requireSilence();
+    clone.destinations.requireSilence();
   }
 
   /// The operator gives up the region's writes since the copy, except those that another region
@@ -71,6 +72,7 @@ final class DirectoryCopies {
     cluster.global().view.lose();
     all.note("putting back " + copied);
     cluster.triggers.expectCopy();
+    cluster.destinations.expectCopy();
     cluster.housekeeping.forget();
     copy.startIn(cluster.region);
 

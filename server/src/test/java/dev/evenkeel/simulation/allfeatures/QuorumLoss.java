@@ -50,6 +50,7 @@ final class QuorumLoss {
     Recovery.Plan plan = recovery.confirm(cluster.bucket.decrypted());
     all.note("recovered: " + plan);
     cluster.triggers.expectCopy();
+    cluster.destinations.expectCopy();
     cluster.housekeeping.forget();
     recovery.startSurvivors();
     recovery.bringBack(lost.subList(all.random.nextInt(2), 2));

@@ -12,6 +12,7 @@ import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedClock;
 import dev.evenkeel.simulation.SimulatedFunctions;
+import dev.evenkeel.simulation.SimulatedQueue;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
@@ -317,5 +318,32 @@ class DeliveryTest {
 
     table.expectBatches("ab");
     assertThat(table.awaitStatus("\"lagMillis\":0").body()).doesNotContain("lastError");
+  }
+
+  @Test
+  void aBatchCountsAsDiscardedOnlyOnceTheQueueHasItsMessage() {
+    SimulatedQueue queue = table.region.functions().queues;
+    queue.isDown = true;
+    table.handler = call -> TriggeredTable.letters(call).equals("a") ? ERROR : OK;
+    table.putAll("ab");
+    String uuid =
+        table.map(
+            "audit",
+            "TRIM_HORIZON",
+            ",'BatchSize':1,'MaximumRetryAttempts':0,'DestinationConfig':{'OnFailure':{'Destination':'"
+                + SimulatedQueue.ARN
+                + "'}}");
+    table.expectBatches("a");
+    assertThat(table.awaitStatus("the connection was refused").body()).contains("\"discarded\":0");
+    queue.isDown = false;
+
+    table.expectBatches("b");
+    table.awaitStatus("\"discarded\":1");
+    table.awaitMember(uuid, "Destination", SimulatedQueue.ARN);
+    assertThat(queue.messages)
+        .singleElement()
+        .asString()
+        .contains("RetryAttemptsExhausted", "\"batchSize\":1", table.stream)
+        .doesNotContain("payload");
   }
 }

@@ -148,9 +148,8 @@ public final class SplitCoordinator implements JobSource {
   /// Returns the split's completion time. It is always later than the start of the current stream,
   /// regardless of the clock, so that the children's shards have parents.
   private long doneMillis(Table table) {
-    @Nullable StreamSettings stream = table.derivedState().streams().latest();
-    long streamStart = stream == null ? 0 : TableStreams.createdMillis(stream.label());
-    return Math.max(clock.wallMillis(), streamStart + 1);
+    long streamStart = table.derivedState().streams().latestStartMillis();
+return Math.max(clock.wallMillis(), streamStart + 1);
   }
 
   /// Drops a split parent whose change records are no longer needed. Blocks. Idempotent.

@@ -57,7 +57,7 @@ record CreateEventSourceMapping(Mappings mappings, Supplier<String> uuids)
     Trigger trigger = validated(request);
     mappings.version().require(Feature.TRIGGERS);
     TriggerStore store = mappings.triggers().store();
-    List<Trigger> existing = store.all();
+    List<Trigger> existing = store.mappings();
     mappings.requireUnique(trigger, existing);
     if (existing.size() >= MAPPINGS_MAX) {
       throw Mappings.invalid("A cluster can have at most 1,000 event source mappings");
@@ -66,7 +66,7 @@ record CreateEventSourceMapping(Mappings mappings, Supplier<String> uuids)
     store.put(trigger);
     try {
       // Of two requests at the same time, at least one sees the other's mapping now.
-      mappings.requireUnique(trigger, store.all());
+      mappings.requireUnique(trigger, store.mappings());
     } catch (ApiException e) {
       store.remove(trigger.uuid());
       throw e;
@@ -76,7 +76,7 @@ record CreateEventSourceMapping(Mappings mappings, Supplier<String> uuids)
 
   private Trigger validated(Members request) {
     Trigger.Delivery delivery =
-        DELIVERY.apply(request, Trigger.Delivery.DEFAULT, mappings.context().buckets());
+        DELIVERY.apply(request, Trigger.Delivery.DEFAULT, mappings);
     String position = request.get(POSITION, "");
     if (request.has(TIMESTAMP) || position.equals("AT_TIMESTAMP")) {
       throw Mappings.unsupported("StartingPositionTimestamp");

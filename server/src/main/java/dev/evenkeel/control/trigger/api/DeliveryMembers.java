@@ -1,5 +1,8 @@
 package dev.evenkeel.control.trigger.api;
 
+import dev.evenkeel.data.model.ServiceArn;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.control.trigger.EventFilter;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -107,12 +110,15 @@ final class DeliveryMembers {
   }
 
   /// Returns the options after a request's changes.
-  Trigger.Delivery apply(Members request, Trigger.Delivery before, Bucket.Resolver buckets) {
+  Trigger.Delivery apply(Members request, Trigger.Delivery before, Mappings mappings) {
     rejectUnsupported(request);
     int ageSeconds = request.get(age, before.ageSecondsMax());
     if (ageSeconds >= 0 && ageSeconds < AGE_SECONDS_MIN) {
       throw Mappings.invalid("MaximumRecordAgeInSeconds must be -1, or at least 60");
     }
+    boolean isKept = !request.has(destinations);
+    String arn = isKept ? "" : failureArn(request.need(destinations));
+    boolean isQueue = arn.matches("arn:[^:]*:sqs:.*");
     return new Trigger.Delivery(
         request.get(batchSize, before.batchSize()),
         request.get(window, before.windowSeconds()),
@@ -124,9 +130,9 @@ final class DeliveryMembers {
             ? !request.need(responseTypes).isEmpty()
             : before.reportsItemFailures(),
         request.has(criteria) ? filters(request.need(criteria)) : before.filters(),
-        request.has(destinations)
-            ? bucket(request.need(destinations), buckets)
-            : before.failureBucket());
+        isKept ? before.failureBucket() : arn.isEmpty() || isQueue ? null : bucket(arn, mappings.context().buckets()),
+        isKept ? before.failureQueue() : isQueue ? queue(arn, mappings) : null,
+        null);
   }
 
   private void rejectUnsupported(Members request) {
@@ -154,22 +160,38 @@ final class DeliveryMembers {
     return patterns;
   }
 
-  private static @Nullable String bucket(Members given, Bucket.Resolver buckets) {
+  /// Returns an empty string for no destination.
+ private static String failureArn(Members given) {
     if (given.has(ON_SUCCESS) && !given.need(ON_SUCCESS).get(ARN, "").isEmpty()) {
       throw Mappings.unsupported("DestinationConfig.OnSuccess");
     }
-    String arn = given.has(ON_FAILURE) ? given.need(ON_FAILURE).get(ARN, "") : "";
-    if (arn.isEmpty()) {
-      return null;
+    return given.has(ON_FAILURE) ? given.need(ON_FAILURE).get(ARN, "") : "";
+  }
+
+  private static String queue(String arn, Mappings mappings) {
+    @Nullable ServiceArn queue = ServiceArn.ofQueue(arn);
+    if (queue == null) {
+      throw unsupportedDestination(arn);
     }
-    Matcher parts = BUCKET_ARN.matcher(arn);
-    if (!parts.matches()) {
-      throw Mappings.invalid(
-          "Unsupported DestinationConfig.OnFailure.Destination "
-              + arn
-              + "; name a bucket, as arn:aws:s3:::NAME");
+    if (!mappings.context().options().queues().names().contains(queue.name())) {
+      throw Mappings.invalid("Queue " + queue.name() + " is not allowed; add it to the server's --sqs-queues");
     }
-    if (buckets.find(parts.group(1)) == null) {
+    mappings.version().require(Feature.KINESIS_DESTINATIONS);
+    return arn;
+  }
+
+  private static ApiException unsupportedDestination(String arn) {
+    return Mappings.invalid("Unsupported DestinationConfig.OnFailure.Destination " + arn + "; name a bucket, as arn:aws:s3:::NAME, or a standard queue, as arn:aws:sqs:REGION:ACCOUNT:NAME");
+  }
+
+  private static String bucket(String arn, Bucket.Resolver buckets) {
+    // AWS accepts a topic, so its message would be wrong for one.
+    if (arn.matches("arn:[^:]*:(?!s3:|sns:)[^:]+:.*")) {
+      throw Mappings.invalid("The service specified by the TargetArn isn't supported as a destination.");
+    }
+Matcher parts = BUCKET_ARN.matcher(arn);
+    if (!parts.matches()) { throw unsupportedDestination(arn); }
+if (buckets.find(parts.group(1)) == null) {
       throw Mappings.invalid(
           "Bucket " + parts.group(1) + " is not allowed; add it to the server's --buckets");
     }
@@ -187,9 +209,9 @@ final class DeliveryMembers {
         .bool("BisectBatchOnFunctionError", options.bisects())
         .strings(
             "FunctionResponseTypes", options.reportsItemFailures() ? List.of(PARTIAL) : List.of());
-    @Nullable String bucket = options.failureBucket();
+    
     out.object("DestinationConfig").object("OnFailure");
-    out.string("Destination", bucket == null ? null : "arn:aws:s3:::" + bucket).end().end();
+    out.string("Destination", options.failureArn()).end().end();
     if (!options.filters().isEmpty()) {
       out.object("FilterCriteria").array("Filters");
       options.filters().forEach(pattern -> out.object().string("Pattern", pattern).end());

@@ -37,7 +37,7 @@ record ListEventSourceMappings(Mappings mappings) implements LambdaOperation {
   public Response run(Members request, Caller caller) {
     int limit = Math.min(PAGE_MAX, request.get(LIMIT, PAGE_MAX));
     List<Trigger> matching =
-        mappings.triggers().store().all().stream()
+        mappings.triggers().store().mappings().stream()
             .filter(each -> each.uuid().compareTo(request.get(MARKER, "")) > 0)
             .filter(each -> each.streamArn().equals(request.get(SOURCE, each.streamArn())))
             .filter(each ->

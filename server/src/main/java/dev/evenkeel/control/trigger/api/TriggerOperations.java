@@ -1,5 +1,6 @@
 package dev.evenkeel.control.trigger.api;
 
+import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.trigger.TriggerContext;
 import dev.evenkeel.control.trigger.TriggerStatus;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the operations on triggers, and defines the short ones.
+/// Creates the operations on triggers and Kinesis destinations, and defines the short ones.
 public final class TriggerOperations {
   private static final Structure.Builder BY_ID_INPUT = Structure.of("EventSourceMappingRequest");
   private static final Member<String> ID = BY_ID_INPUT.required("UUID", Mappings.UUID_SHAPE);
@@ -67,13 +68,14 @@ public final class TriggerOperations {
     this.mappings = mappings;
   }
 
-  /// @param uuids returns a random UUID
+  
   public static List<Operation> of(
-      Triggers triggers, Authorizer authorizer, ClusterVersion version, Supplier<String> uuids) {
+      Triggers triggers, Authorizer authorizer, ClusterVersion version, TableService tables) {
     Mappings mappings = new Mappings(triggers, authorizer, version);
     TriggerOperations own = new TriggerOperations(mappings);
+ DestinationOperations kinesis = new DestinationOperations(triggers, version, tables);
     return Stream.<Operation.Blocking>of(
-            new CreateEventSourceMapping(mappings, uuids),
+            kinesis.enable(), kinesis.update(), kinesis.disable(), kinesis.describe(), new CreateEventSourceMapping(mappings, tables.ids()::table),
             new UpdateEventSourceMapping(mappings),
             new ListEventSourceMappings(mappings),
             new OnMapping(
@@ -129,7 +131,7 @@ public final class TriggerOperations {
         request.has(TABLE) ? context.arns().tableName(request.need(TABLE)) : null;
     JsonOut out = JsonOut.start();
     out.strings("functions", List.copyOf(context.options().functions().names())).array("triggers");
-    for (Trigger trigger : mappings.triggers().store().all()) {
+    for (Trigger trigger : mappings.triggers().store().mappings()) {
       if (table == null || table.equals(trigger.table())) {
         write(mappings.triggers().status(trigger), context.nowMillis(), out.object());
         out.end();

@@ -29,7 +29,7 @@ record UpdateEventSourceMapping(Mappings mappings) implements LambdaOperation.On
     if (!planned.function().equals(before.function())) {
       mappings.authorize(before.uuid(), planned, name(), caller);
       mappings.requireFunction(planned.function());
-      mappings.requireUnique(planned, mappings.triggers().store().all());
+      mappings.requireUnique(planned, mappings.triggers().store().mappings());
     }
     // Any other change may pass records to a function or a bucket that had none of them.
     if (planned.state() != Trigger.State.DISABLED
@@ -42,7 +42,7 @@ record UpdateEventSourceMapping(Mappings mappings) implements LambdaOperation.On
     boolean isRedirected =
         !planned.function().equals(before.function())
             || !Objects.equals(
-                planned.delivery().failureBucket(), before.delivery().failureBucket());
+                planned.delivery().failureArn(), before.delivery().failureArn());
     if (isRedirected && mappings.context().streams().find(before.streamArn()) == null) {
       // The policy of a deleted table's stream can no longer be checked.
       throw Mappings.invalid("Stream not found: " + before.streamArn());
@@ -59,7 +59,7 @@ record UpdateEventSourceMapping(Mappings mappings) implements LambdaOperation.On
             request.has(FUNCTION)
                 ? Mappings.functionName(request.need(FUNCTION))
                 : trigger.function(),
-            DELIVERY.apply(request, trigger.delivery(), mappings.context().buckets()));
+            DELIVERY.apply(request, trigger.delivery(), mappings));
     long now = mappings.context().nowMillis();
     if (!request.has(DELIVERY.enabled)) {
       return next.with(trigger.state(), trigger.reason(), now);

@@ -1,5 +1,8 @@
 package dev.evenkeel.frontend.api.stream;
 
+import dev.evenkeel.data.model.KinesisDestination;
+import java.util.concurrent.TimeUnit;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
@@ -39,6 +42,30 @@ public record RecordJson(StreamReader streams, Arns arns) {
       out.string("principalId", SERVICE_PRINCIPAL).end();
     }
     return out.string("eventSourceARN", read.stream().arn()).finish().body().copy();
+  }
+
+  /// Returns the data of a record in a Kinesis data stream, in UTF-8.
+  public byte[] forKinesis(StreamReader.Records read, ChangeRecord record, KinesisDestination.Precision precision) {
+    Table table = read.stream().table();
+    JsonOut out = JsonOut.start()
+        .string("awsRegion", arns.region())
+        .string("eventID", streams.eventUuid(read, record).toString())
+        .string("eventName", eventName(record));
+    if (record.byService()) {
+      out.object("userIdentity").string("principalId", SERVICE_PRINCIPAL).string("type", "Service").end();
+    } else {
+      out.name("userIdentity").generator().writeNull();
+    }
+    out.string("recordFormat", "application/json").string("tableName", table.name()).object("dynamodb");
+    boolean isMicros = precision == KinesisDestination.Precision.MICROSECOND;
+    out.number("ApproximateCreationDateTime", isMicros ? record.commitMicros() : TimeUnit.MICROSECONDS.toMillis(record.commitMicros()));
+    out.string("ApproximateCreationDateTimePrecision", isMicros ? precision.name() : null);
+    BinaryItem keys = keys(table.schema().keys(), record);
+    image("Keys", keys, out);
+    image("NewImage", record.after(), out);
+    image("OldImage", record.before(), out);
+    out.number("SizeBytes", (long) keys.size() + BinaryItem.sizeOf(record.after()) + BinaryItem.sizeOf(record.before())).end();
+    return out.string("eventSource", "aws:dynamodb").finish().body().copy();
   }
 
   private void writeChange(StreamReader.Records read, ChangeRecord record, JsonOut out) {

@@ -49,7 +49,7 @@ public final class TableOperations {
             new DescribeContributorInsights(tables, service.imitation()),
             new UpdateContributorInsights(environment.clock(), tables, service.imitation()),
             new ListContributorInsights(tables, service.imitation()),
-            new DescribeKinesisStreamingDestination(tables),
+            
             new PutResourcePolicy(metadata, policies),
             new GetResourcePolicy(metadata),
             new DeleteResourcePolicy(metadata)));

@@ -6,13 +6,13 @@ import dev.evenkeel.data.model.TableIndex;
 import org.jspecify.annotations.Nullable;
 
 /// Checks whether a table's status allows a change.
-final class TableStates {
+public final class TableStates {
   private static final String IN_USE = "Attempt to change a resource which is still in use: ";
 
   private TableStates() {}
 
   /// @throws ApiException a ResourceInUseException unless the table is ACTIVE
-  static void checkChangeable(Table table) {
+  public static void checkChangeable(Table table) {
     // A change of a global table blocks only further shared changes, which the coordinator rejects.
     switch (table.servesClients() ? table.status() : table.visibleStatus()) {
       case ACTIVE -> {}

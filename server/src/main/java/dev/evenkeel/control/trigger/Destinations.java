@@ -1,0 +1,302 @@
+package dev.evenkeel.control.trigger;
+
+import java.util.ArrayList;
+import java.util.Map;
+import dev.evenkeel.data.model.ApiException;
+import java.util.function.BooleanSupplier;
+import java.util.List;
+import dev.evenkeel.platform.task.BackgroundTask;
+import java.util.TreeMap;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.data.model.Table;
+import java.util.function.Supplier;
+import dev.evenkeel.data.model.TableStreams;
+import java.time.Duration;
+import dev.evenkeel.service.stream.TableStream;
+import dev.evenkeel.data.monitoring.Symptom;
+import dev.evenkeel.cluster.catalogue.TableSelection;
+import dev.evenkeel.data.model.Trigger;
+import dev.evenkeel.data.monitoring.AlarmKind;
+import org.jspecify.annotations.Nullable;
+import dev.evenkeel.data.model.KinesisDestination;
+import java.io.IOException;
+import dev.evenkeel.data.stream.Position;
+import dev.evenkeel.data.model.KinesisDestination.Status;
+
+/// Completes the changes of Kinesis destinations, on the system leader.
+///
+/// A client changes only the [KinesisDestination] in the table's catalogue entry. This class keeps a
+/// [Trigger] in step with it, which delivers the destination's hidden stream. The trigger outlives a
+/// deleted table until it has delivered the rest. Every step can be repeated, and writes the table
+/// only if the destination is still the one that the step has seen.
+public final class Destinations {
+  private static final System.Logger LOGGER = System.getLogger(Destinations.class.getName());
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
+
+  /// How long a new destination waits for a service that is unreachable or still creates the stream.
+  private static final Duration ENABLE_PATIENCE = Duration.ofSeconds(30);
+
+  /// A table cannot get another destination while one is DISABLING. The remaining changes are
+  /// therefore given up once the service has accepted none for this long.
+  private static final Duration DRAIN_PATIENCE = Duration.ofMinutes(1);
+
+  private static final String NO_TRIGGER = "The state of the delivery was lost";
+
+  private final Triggers triggers;
+  private final TriggerContext context;
+  private final Catalogue catalogue;
+  private final BooleanSupplier mayAct;
+  private final TableSelection tables;
+  private final BackgroundTask task = BackgroundTask.onDemand("kinesis-destinations", this::advanceAll);
+  private volatile Supplier<Duration> transitionTime = () -> Duration.ZERO;
+
+  /// @param mayAct whether this cluster is known not to be a copy; blocks
+  Destinations(Triggers triggers, TriggerContext context, BooleanSupplier mayAct) {
+    this.triggers = triggers;
+    this.context = context;
+    this.catalogue = context.region().catalogue();
+    this.mayAct = mayAct;
+    this.tables = catalogue.select(table -> !table.derivedState().streams().destinations().isEmpty());
+  }
+
+  /// @param minimum how long each transitional status must last
+  void start(TaskRunner runner, Supplier<Duration> minimum) {
+    transitionTime = minimum;
+    tables.onChange(task::wake);
+    runner.start(task);
+  }
+
+  void wake() {
+    task.wake();
+  }
+
+  /// Returns what goes wrong with a destination, or an empty string. Blocks.
+  public String problem(Table table, KinesisDestination destination) {
+    @Nullable Trigger trigger = destination.hasEnded() ? null : triggers.store().find(uuid(table, destination));
+    if (trigger == null) {
+      return destination.problem();
+    }
+    TriggerStatus status = triggers.status(trigger);
+    return sentences(status.isFailing() ? "Delivery is being retried: " + status.error() : "", status.losses());
+  }
+
+  private static String sentences(String first, String second) {
+    return first.isEmpty() || second.isEmpty() ? first + second : first + ". " + second;
+  }
+
+  /// Reports the destinations that have recently been disabled with changes undelivered. Does not block.
+  List<Symptom> symptoms() {
+    List<Symptom> symptoms = new ArrayList<>();
+    for (Table table : tables.tables()) {
+      KinesisDestination last = table.derivedState().streams().destinations().getLast();
+      if (last.status() == Status.DISABLED && !last.problem().isEmpty() && !hasLasted(last.changedMillis(), TriggerStatus.LOSS_SHOWN)) {
+        symptoms.add(new Symptom(AlarmKind.TRIGGER_STALLED, "table " + table.name(), "the Kinesis destination of table " + table.name() + " is disabled, and has missed records", last.problem()));
+      }
+    }
+    return symptoms;
+  }
+
+  /// Ends every destination of a cluster that has turned out to be a copy. Blocks.
+  void disableAll(String reason) {
+    catalogue.refresh();
+    for (Table table : tables.tables()) {
+      catalogue.change(table.name(), now -> {
+        @Nullable KinesisDestination destination = now.derivedState().streams().destination();
+        return destination == null ? now : now.withDerivedState(it -> it.withDestination(destination.with(Status.DISABLED, reason, context.nowMillis())));
+      });
+    }
+    triggers.store().all().stream().filter(Trigger::isDestination).forEach(this::delete);
+  }
+
+  private void advanceAll() throws InterruptedException {
+    List<Trigger> running = triggers.store().all().stream().filter(each -> each.isDestination() && each.state() != Trigger.State.DELETING).toList();
+    boolean isChanging = tables.tables().stream().anyMatch(table -> changing(table) != null);
+    if (!isChanging && running.stream().allMatch(this::hasDestination)) {
+      return;
+    }
+    task.wakeAfter(isChanging ? POLL_INTERVAL : IDLE_INTERVAL);
+    if (!context.region().isSystemLeader() || !mayAct.getAsBoolean()) {
+      return;
+    }
+    // A trigger that is newer than this process's catalogue would seem to have no destination.
+    catalogue.refresh();
+    for (Table table : tables.tables()) {
+      try {
+        advance(table);
+      } catch (IOException | ApiException e) {
+        task.deferred("cannot change the Kinesis destination of table " + table.name(), e);
+      }
+    }
+    for (Trigger trigger : running) {
+      try {
+        retireIfUnused(trigger);
+      } catch (IOException | ApiException e) {
+        task.deferred("cannot clean up after " + trigger.name(), e);
+      }
+    }
+  }
+
+  /// Returns the table's destination if its status is transitional, or null.
+  private static @Nullable KinesisDestination changing(Table table) {
+    @Nullable KinesisDestination destination = table.derivedState().streams().destination();
+    return destination == null || destination.status() == Status.ACTIVE || !table.servesItems() ? null : destination;
+  }
+
+  private void advance(Table table) throws IOException, InterruptedException {
+    @Nullable KinesisDestination destination = changing(table);
+    if (destination == null || !table.derivedState().isConfigured() || !hasLasted(destination.changedMillis(), transitionTime.get())) {
+      return;
+    }
+    switch (destination.status()) {
+      case ENABLING -> enable(table, destination);
+      case UPDATING -> update(table, destination);
+      default -> disable(table, destination);
+    }
+  }
+
+  private void enable(Table table, KinesisDestination destination) throws InterruptedException {
+    // An earlier attempt that has stored the trigger has passed the check, and may be delivering.
+    if (triggers.store().find(uuid(table, destination)) == null) {
+      try {
+        checkStream(destination);
+      } catch (IOException e) {
+        if (e instanceof RemoteResource.RejectedException || hasLasted(destination.changedMillis(), ENABLE_PATIENCE)) {
+          finish(table, destination, Status.ENABLE_FAILED, String.valueOf(e.getMessage()));
+        }
+        return;
+      }
+    }
+    Trigger trigger = newTrigger(table, destination);
+    triggers.store().putIfAbsent(trigger);
+    @Nullable Trigger begun = triggers.begin(trigger);
+    if (begun != null && begun.isActive()) {
+      triggers.wake();
+      finish(table, destination, Status.ACTIVE, "");
+    }
+  }
+
+  private void checkStream(KinesisDestination destination) throws IOException, InterruptedException {
+    RemoteResource stream = RemoteResource.stream(context.options(), destination.streamArn());
+    Map<?, ?> response = stream.call("DescribeStreamSummary", JsonOut.start().string("StreamName", stream.arn().name()));
+    // A stream is UPDATING while it is resharded, and accepts records meanwhile.
+    if (!(response.get("StreamDescriptionSummary") instanceof Map<?, ?> summary
+        && summary.get("StreamStatus") instanceof String status && status.matches("ACTIVE|UPDATING"))) {
+      throw new IOException("the data stream " + stream.arn().name() + " is not active");
+    }
+  }
+
+  private Trigger newTrigger(Table table, KinesisDestination destination) {
+    return new Trigger(uuid(table, destination), destination.streamArn(), TableStream.arn(table.arn(), destination.label()), false,
+        Trigger.Delivery.toKinesis(destination.precision()), new TreeMap<>(), Trigger.State.ENABLED, Trigger.USER_ACTION, Trigger.Positions.NEW, context.nowMillis());
+  }
+
+  private void update(Table table, KinesisDestination destination) {
+    Trigger.Delivery wanted = Trigger.Delivery.toKinesis(destination.precision());
+    @Nullable Trigger trigger = triggers.store().change(uuid(table, destination),
+        it -> it.delivery().equals(wanted) ? it : it.with(it.function(), wanted).with(it.state(), it.reason(), context.nowMillis()));
+    if (trigger == null) {
+      finish(table, destination, Status.DISABLED, NO_TRIGGER);
+    } else if (hasLasted(trigger.modifiedMillis(), Triggers.SETTLED)) {
+      finish(table, destination, Status.ACTIVE, "");
+    }
+  }
+
+  private void disable(Table table, KinesisDestination destination) throws IOException {
+    @Nullable Trigger trigger = triggers.store().find(uuid(table, destination));
+    if (trigger == null) {
+      finish(table, destination, Status.DISABLED, NO_TRIGGER);
+      return;
+    }
+    // The status is read afterwards, so that it has the losses among the last records.
+    boolean isDrained = isDrained(trigger);
+    TriggerStatus status = triggers.status(trigger);
+    if (isDrained) {
+      finish(table, destination, Status.DISABLED, status.losses());
+    } else if (status.isFailing() && hasLasted(Math.max(destination.changedMillis(), status.succeededMillis()), DRAIN_PATIENCE)) {
+      finish(table, destination, Status.DISABLED, sentences("The last changes were not delivered: " + status.error(), status.losses()));
+    }
+  }
+
+  /// Whether the trigger has delivered all of a hidden stream that has ended.
+  private boolean isDrained(Trigger trigger) throws IOException {
+    @Nullable TableStream stream = context.streams().findRetained(trigger.streamArn());
+    // The children of a split can have records before the catalogue lists them.
+    if (stream == null || (catalogue.owner(stream.table().id()) != null && !stream.table().schema().partitioning().planned().isEmpty())) {
+      return false;
+    }
+    CheckpointTable checkpoints = new CheckpointTable(context, trigger);
+    for (long group : stream.groups()) {
+      if (!(checkpoints.get(stream.shardId(group)) instanceof Position.Finished)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void finish(Table table, KinesisDestination seen, Status status, String problem) {
+    KinesisDestination next = seen.with(status, problem, context.nowMillis());
+    Table changed = catalogue.change(table.name(), now ->
+        now.id() == table.id() && now.servesItems() && seen.equals(now.derivedState().streams().destination())
+            ? now.withDerivedState(it -> it.withDestination(next)) : now);
+    if (!problem.isEmpty() && changed.derivedState().streams().destinations().contains(next)) {
+      LOGGER.log(System.Logger.Level.WARNING, "the Kinesis destination of table " + table.name() + " is " + status + ": " + problem);
+    }
+  }
+
+  private boolean hasDestination(Trigger trigger) {
+    @Nullable Table table = catalogue.find(trigger.table());
+    @Nullable KinesisDestination destination = table == null ? null : table.derivedState().streams().destination();
+    return table != null && destination != null && trigger.uuid().equals(uuid(table, destination));
+  }
+
+  /// Deletes a trigger whose destination has ended, or that has delivered the rest of a deleted table.
+  private void retireIfUnused(Trigger trigger) throws IOException {
+    if (hasDestination(trigger)) {
+      return;
+    }
+    @Nullable Table table = catalogue.find(trigger.table());
+    if (table != null && trigger.uuid().startsWith(prefix(table))) {
+      delete(trigger);
+    } else if (trigger.state() == Trigger.State.DISABLED) {
+      if (hasLasted(trigger.modifiedMillis(), TriggerStatus.LOSS_SHOWN)) {
+        delete(trigger);
+      }
+    } else if (isDrained(trigger)) {
+      end(trigger, triggers.status(trigger).losses());
+    } else if (context.streams().findRetained(trigger.streamArn()) == null) {
+      end(trigger, "The last changes of the deleted table expired before their delivery");
+    }
+  }
+
+  /// Ends the trigger of a deleted table. After a loss, it stays for a day to keep the alarm raised.
+  private void end(Trigger trigger, String losses) {
+    if (losses.isEmpty()) {
+      delete(trigger);
+    } else {
+      LOGGER.log(System.Logger.Level.WARNING, trigger.name() + ": " + losses);
+      triggers.store().change(trigger.uuid(), it -> it.with(Trigger.State.DISABLED, losses, context.nowMillis()));
+    }
+  }
+
+  private void delete(Trigger trigger) {
+    triggers.store().change(trigger.uuid(), it -> it.state() == Trigger.State.DELETING ? it : it.with(Trigger.State.DELETING, Trigger.USER_ACTION, context.nowMillis()));
+    triggers.wake();
+  }
+
+  /// A clock that was set back must not hold a destination for as long.
+  private boolean hasLasted(long sinceMillis, Duration time) {
+    return Math.abs(context.nowMillis() - sinceMillis) >= time.toMillis();
+  }
+
+  /// Returns the ID of a destination's trigger. No client names it, so it need not be a real UUID.
+  private static String uuid(Table table, KinesisDestination destination) {
+    return prefix(table) + TableStreams.createdMillis(destination.label());
+  }
+
+  private static String prefix(Table table) {
+    return "kinesis-" + table.id() + "-";
+  }
+}

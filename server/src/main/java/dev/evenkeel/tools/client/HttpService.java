@@ -1,0 +1,89 @@
+package dev.evenkeel.tools.client;
+
+import java.net.URI;
+
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
+import java.io.IOException;
+import dev.evenkeel.frontend.api.Reply;
+import java.util.Set;
+import dev.evenkeel.platform.environment.ServiceTransport;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+
+/// Calls a service that is compatible with Kinesis or SQS, with signed requests.
+public final class HttpService implements ServiceTransport, AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  /// An error may repeat a record of 10 MiB, in Base64.
+  private static final int RESPONSE_BYTES_MAX = 16 << 20;
+
+  /// Emulators reject a region that AWS does not have, such as Evenkeel's default.
+  private static final String FALLBACK_REGION = "us-east-1";
+
+  private static final Pattern AWS_REGION = Pattern.compile("[a-z]{2,4}-[a-z-]+-\\d+");
+
+  private final Signer.Service service;
+  private final Set<String> names;
+  private final Target target;
+  private final Keys keys;
+  private final SharedHttpClient client;
+
+  /// Supplies the current credentials, or null for a service that needs none. May block.
+  @FunctionalInterface
+  public interface Keys {
+    @Nullable Credentials get() throws IOException;
+  }
+
+  public HttpService(Signer.Service service, Set<String> names, URI endpoint, Keys keys, Trust trust) {
+    this.service = service;
+    this.names = names;
+    this.target = new Target(endpoint, FALLBACK_REGION, null, trust);
+    this.keys = keys;
+    this.client = new SharedHttpClient(trust);
+  }
+
+  @Override
+  public Set<String> names() {
+    return names;
+  }
+
+  @Override
+  public Reply call(String region, String operation, byte[] body) throws IOException, InterruptedException {
+    CompletableFuture<HttpResponse<String>> pending = client.send(request(region, service.targetPrefix() + operation, body), RESPONSE_BYTES_MAX);
+    try {
+      HttpResponse<String> response = pending.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return new Reply(response.statusCode(), response.body());
+    } catch (TimeoutException e) {
+      throw new IOException(target.host() + " did not respond within " + TIMEOUT.toSeconds() + " s", e);
+    } catch (ExecutionException e) {
+      throw new IOException("cannot reach " + target.host() + " (" + SharedHttpClient.reason(e.getCause()) + ")", e);
+    } finally {
+      pending.cancel(true);
+    }
+  }
+
+  private HttpRequest request(String region, String operation, byte[] body) throws IOException {
+    Signer signer = new Signer(service, keys.get(), AWS_REGION.matcher(region).matches() ? region : target.region(), target.host(), target.time());
+    Signer.Signed signed = signer.sign(operation, body);
+    HttpRequest.Builder request = HttpRequest.newBuilder(target.endpoint())
+        .header("Content-Type", service.contentType())
+        .header("X-Amz-Target", operation)
+        .header("X-Amz-Date", signed.stamp())
+        .header("Authorization", signed.authorization())
+        .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+    @Nullable String token = signer.sessionToken();
+    return (token == null ? request : request.header("X-Amz-Security-Token", token)).build();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

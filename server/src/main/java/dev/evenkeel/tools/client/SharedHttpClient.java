@@ -1,0 +1,76 @@
+package dev.evenkeel.tools.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.ConnectException;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import javax.net.ssl.SSLException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.locks.ReentrantLock;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+
+/// An HTTP client that is created on first use, because it starts a thread. It uses no proxy, and
+/// follows no redirect. Thread-safe.
+final class SharedHttpClient implements AutoCloseable {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Trust trust;
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /// Guarded by `lock`.
+  private @Nullable HttpClient client;
+
+  SharedHttpClient(Trust trust) {
+    this.trust = trust;
+  }
+
+  /// @param bytesMax the limit of the response's body
+  CompletableFuture<HttpResponse<String>> send(HttpRequest request, int bytesMax) {
+    return client().sendAsync(request, HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(UTF_8), bytesMax));
+  }
+
+  /// Describes why a request has failed.
+static String reason(@Nullable Throwable failure) {
+    return switch (failure) {
+      case SSLException tls -> Trust.reason(tls);
+      case ConnectException _ -> "the connection was refused, or the host is unknown";
+      case null -> "unknown error";
+      default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    };
+  }
+
+  private HttpClient client() {
+    lock.lock();
+    try {
+      if (client == null) {
+        client =
+            HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .sslContext(trust.context())
+                .executor(Runnable::run)
+                .build();
+      }
+      return client;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    lock.lock();
+    try {
+      if (client != null) {
+        client.shutdownNow();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import dev.evenkeel.data.model.AttributeValue;
+/// Keeps a Kinesis destination on each table of a cluster. The data stream throttles some records,
+/// and some of its responses are lost.
+import dev.evenkeel.guarantees.Change;
+import dev.evenkeel.guarantees.Deliveries;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.simulation.SimulatedKinesis;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.tools.client.Responses;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+final class CheckedDestinations {
+  private final Cluster cluster;
+  private final Deployment all;
+
+  /// By the table's name.
+  private final Map<String, Watched> watched = new TreeMap<>();
+
+  private int records;
+
+  /// Whether the operator has not enabled any destination since the cluster began or was copied.
+  private boolean mustBeSilent = true;
+
+  /// Whether the cluster runs on copied directories, or was recovered.
+  private boolean isCopy;
+
+  /// @param since when the destination was seen to be ACTIVE
+  private record Watched(CheckedTable table, Deliveries received, long since) {}
+
+  CheckedDestinations(Cluster cluster) {
+    this.cluster = cluster;
+    this.all = cluster.deployment;
+    RandomGenerator random = all.simulator.stream("kinesis");
+    SimulatedKinesis kinesis = cluster.region.functions().kinesis;
+    kinesis.throttles = () -> random.nextInt(10) == 0;
+    kinesis.losesResponse = () -> random.nextInt(20) == 0;
+    kinesis.consumer = this::receive;
+  }
+
+  private void receive(Map<String, AttributeValue> record) {
+    records++;
+    Map<String, AttributeValue> members = new TreeMap<>(record);
+    members.remove("userIdentity", AttributeValue.Null.INSTANCE);
+    Change change = all.items.change(members);
+    @Nullable Watched table = watched.get(Responses.text(record.get("tableName")));
+    if (table != null) {
+      table.received.accept(change);
+    }
+  }
+
+  /// Call while a cluster is stopped that will start as a copy or a recovery.
+  void expectCopy() {
+    isCopy = true;
+    mustBeSilent = true;
+    records = 0;
+  }
+
+  /// Checks that a new, restored or copied cluster has sent nothing on its own.
+  void requireSilence() {
+    Guarantee.STREAMED.require(records == 0, "a copy of", cluster.name(), "has sent to Kinesis");
+  }
+
+  /// Enables the destination of each table that has no active one.
+  void ensure() {
+    if (mustBeSilent) {
+      requireSilence();
+      mustBeSilent = false;
+    }
+    for (CheckedTable table : cluster.tables.values()) {
+      @Nullable Watched known = watched.get(table.name);
+      if (known == null || known.table != table) {
+        enable(table);
+      } else if (!status(table).equals("ACTIVE")) {
+        // The archive may show only later that the cluster is a copy.
+        Guarantee.STREAMED.require(isCopy, "the destination of", table.view, "is", status(table));
+        enable(table);
+      }
+    }
+  }
+
+  private String status(CheckedTable table) {
+    List<String> statuses =
+        Calls.members(
+            cluster.calls.ok("DescribeKinesisStreamingDestination", Calls.named(table.name)),
+            "DestinationStatus");
+    return statuses.isEmpty() ? "" : statuses.getLast();
+  }
+
+  private void enable(CheckedTable table) {
+    all.eventually(() -> {
+      cluster.calls.okOr(
+          "ValidationException",
+          "EnableKinesisStreamingDestination",
+          "{'TableName':'%s','StreamArn':'%s'}".formatted(table.name, SimulatedKinesis.ARN));
+      Guarantee.STREAMED.require(
+          status(table).equals("ACTIVE"),
+          "the destination of",
+          table.view,
+          "does not become active");
+    });
+    watched.put(table.name, new Watched(table, new Deliveries(), all.now()));
+  }
+
+  /// Waits until the data stream has every change that clients have made. All clients must be
+  /// paused.
+  void check() {
+    all.eventually(() -> {
+      ensure();
+      for (Watched each : watched.values()) {
+        if (cluster.tables.get(each.table.name) == each.table) {
+          // The table's own stream is checked against the clients' history, so it lists their
+          // changes.
+          each.received.checkStreamed(
+              each.table.checkStream(), each.table.retained(each.since).from());
+        }
+      }
+    });
+  }
+}
