@@ -177,13 +177,13 @@ class ErrorsTest {
   }
 
   @Test
-  void unimplementedOperation() {
+  void kinesisDestinationWithoutAnArn() {
     assertThatExceptionOfType(DynamoDbException.class)
         .isThrownBy(() ->
             ddb.enableKinesisStreamingDestination(
                 r -> r.tableName(table.name()).streamArn("stream")))
-        .satisfies(e ->
-            assertThat(e.awsErrorDetails().errorCode()).isEqualTo("UnknownOperationException"));
+        .satisfies(
+            e -> assertThat(e.awsErrorDetails().errorCode()).isEqualTo("ValidationException"));
   }
 
   private void update(String expression, Map<String, AttributeValue> values) {

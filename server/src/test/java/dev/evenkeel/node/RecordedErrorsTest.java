@@ -49,7 +49,6 @@ class RecordedErrorsTest {
           UpdateGlobalTable | {'GlobalTableName':'things','ReplicaUpdates':[{'Delete':{'RegionName':'far'}}]} | GlobalTableNotFoundException
           UpdateGlobalTableSettings | {'GlobalTableName':'things'} | GlobalTableNotFoundException
           StartBulkPutItems | {} | does not support StartBulkPutItems
-          EnableKinesisStreamingDestination | {} | does not support EnableKinesisStreamingDestination
           GetItem | {'TableName':'arn:aws:dynamodb:local:000000000000:chair/things','Key':KEY} | chair/things' at 'tableName' failed to satisfy constraint: Invalid resource type
           TransactGetItems | {'TransactItems':[{'Get':{'TableName':FOREIGN,'Key':KEY}}]} | at 'transactItems.1.member.get.tableName' failed to satisfy constraint: Invalid AWS region
           Scan | {'TableName':FOREIGN} | Invalid AWS region

@@ -1,42 +1,43 @@
 package dev.evenkeel.control.trigger;
 
-import java.util.ArrayList;
-import java.util.Map;
-import dev.evenkeel.data.model.ApiException;
-import java.util.function.BooleanSupplier;
-import java.util.List;
-import dev.evenkeel.platform.task.BackgroundTask;
-import java.util.TreeMap;
-import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.data.model.Table;
-import java.util.function.Supplier;
-import dev.evenkeel.data.model.TableStreams;
-import java.time.Duration;
-import dev.evenkeel.service.stream.TableStream;
-import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.cluster.catalogue.TableSelection;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.KinesisDestination;
+import dev.evenkeel.data.model.KinesisDestination.Status;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.monitoring.AlarmKind;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.data.model.KinesisDestination;
-import java.io.IOException;
+import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.data.stream.Position;
-import dev.evenkeel.data.model.KinesisDestination.Status;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.service.stream.TableStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Completes the changes of Kinesis destinations, on the system leader.
 ///
-/// A client changes only the [KinesisDestination] in the table's catalogue entry. This class keeps a
-/// [Trigger] in step with it, which delivers the destination's hidden stream. The trigger outlives a
-/// deleted table until it has delivered the rest. Every step can be repeated, and writes the table
-/// only if the destination is still the one that the step has seen.
+/// A client changes only the [KinesisDestination] in the table's catalogue entry. This class keeps
+/// a [Trigger] in step with it, which delivers the destination's hidden stream. The trigger
+/// outlives a deleted table until it has delivered the rest. Every step can be repeated, and writes
+/// the table only if the destination is still the one that the step has seen.
 public final class Destinations {
   private static final System.Logger LOGGER = System.getLogger(Destinations.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
-  /// How long a new destination waits for a service that is unreachable or still creates the stream.
+  /// How long a new destination waits for a service that is unreachable or still creates the
+  /// stream.
   private static final Duration ENABLE_PATIENCE = Duration.ofSeconds(30);
 
   /// A table cannot get another destination while one is DISABLING. The remaining changes are
@@ -50,7 +51,8 @@ public final class Destinations {
   private final Catalogue catalogue;
   private final BooleanSupplier mayAct;
   private final TableSelection tables;
-  private final BackgroundTask task = BackgroundTask.onDemand("kinesis-destinations", this::advanceAll);
+  private final BackgroundTask task =
+      BackgroundTask.onDemand("kinesis-destinations", this::advanceAll);
   private volatile Supplier<Duration> transitionTime = () -> Duration.ZERO;
 
   /// @param mayAct whether this cluster is known not to be a copy; blocks
@@ -59,7 +61,8 @@ public final class Destinations {
     this.context = context;
     this.catalogue = context.region().catalogue();
     this.mayAct = mayAct;
-    this.tables = catalogue.select(table -> !table.derivedState().streams().destinations().isEmpty());
+    this.tables =
+        catalogue.select(table -> !table.derivedState().streams().destinations().isEmpty());
   }
 
   /// @param minimum how long each transitional status must last
@@ -75,25 +78,37 @@ public final class Destinations {
 
   /// Returns what goes wrong with a destination, or an empty string. Blocks.
   public String problem(Table table, KinesisDestination destination) {
-    @Nullable Trigger trigger = destination.hasEnded() ? null : triggers.store().find(uuid(table, destination));
+    @Nullable Trigger trigger =
+        destination.hasEnded() ? null : triggers.store().find(uuid(table, destination));
     if (trigger == null) {
       return destination.problem();
     }
     TriggerStatus status = triggers.status(trigger);
-    return sentences(status.isFailing() ? "Delivery is being retried: " + status.error() : "", status.losses());
+    return sentences(
+        status.isFailing() ? "Delivery is being retried: " + status.error() : "", status.losses());
   }
 
   private static String sentences(String first, String second) {
     return first.isEmpty() || second.isEmpty() ? first + second : first + ". " + second;
   }
 
-  /// Reports the destinations that have recently been disabled with changes undelivered. Does not block.
+  /// Reports the destinations that have recently been disabled with changes undelivered. Does not
+  /// block.
   List<Symptom> symptoms() {
     List<Symptom> symptoms = new ArrayList<>();
     for (Table table : tables.tables()) {
       KinesisDestination last = table.derivedState().streams().destinations().getLast();
-      if (last.status() == Status.DISABLED && !last.problem().isEmpty() && !hasLasted(last.changedMillis(), TriggerStatus.LOSS_SHOWN)) {
-        symptoms.add(new Symptom(AlarmKind.TRIGGER_STALLED, "table " + table.name(), "the Kinesis destination of table " + table.name() + " is disabled, and has missed records", last.problem()));
+      if (last.status() == Status.DISABLED
+          && !last.problem().isEmpty()
+          && !hasLasted(last.changedMillis(), TriggerStatus.LOSS_SHOWN)) {
+        symptoms.add(
+            new Symptom(
+                AlarmKind.TRIGGER_STALLED,
+                "table " + table.name(),
+                "the Kinesis destination of table "
+                    + table.name()
+                    + " is disabled, and has missed records",
+                last.problem()));
       }
     }
     return symptoms;
@@ -103,16 +118,25 @@ public final class Destinations {
   void disableAll(String reason) {
     catalogue.refresh();
     for (Table table : tables.tables()) {
-      catalogue.change(table.name(), now -> {
-        @Nullable KinesisDestination destination = now.derivedState().streams().destination();
-        return destination == null ? now : now.withDerivedState(it -> it.withDestination(destination.with(Status.DISABLED, reason, context.nowMillis())));
-      });
+      catalogue.change(
+          table.name(),
+          now -> {
+            @Nullable KinesisDestination destination = now.derivedState().streams().destination();
+            return destination == null
+                ? now
+                : now.withDerivedState(it ->
+                    it.withDestination(
+                        destination.with(Status.DISABLED, reason, context.nowMillis())));
+          });
     }
     triggers.store().all().stream().filter(Trigger::isDestination).forEach(this::delete);
   }
 
   private void advanceAll() throws InterruptedException {
-    List<Trigger> running = triggers.store().all().stream().filter(each -> each.isDestination() && each.state() != Trigger.State.DELETING).toList();
+    List<Trigger> running =
+        triggers.store().all().stream()
+            .filter(each -> each.isDestination() && each.state() != Trigger.State.DELETING)
+            .toList();
     boolean isChanging = tables.tables().stream().anyMatch(table -> changing(table) != null);
     if (!isChanging && running.stream().allMatch(this::hasDestination)) {
       return;
@@ -142,12 +166,16 @@ public final class Destinations {
   /// Returns the table's destination if its status is transitional, or null.
   private static @Nullable KinesisDestination changing(Table table) {
     @Nullable KinesisDestination destination = table.derivedState().streams().destination();
-    return destination == null || destination.status() == Status.ACTIVE || !table.servesItems() ? null : destination;
+    return destination == null || destination.status() == Status.ACTIVE || !table.servesItems()
+        ? null
+        : destination;
   }
 
   private void advance(Table table) throws IOException, InterruptedException {
     @Nullable KinesisDestination destination = changing(table);
-    if (destination == null || !table.derivedState().isConfigured() || !hasLasted(destination.changedMillis(), transitionTime.get())) {
+    if (destination == null
+        || !table.derivedState().isConfigured()
+        || !hasLasted(destination.changedMillis(), transitionTime.get())) {
       return;
     }
     switch (destination.status()) {
@@ -163,7 +191,8 @@ public final class Destinations {
       try {
         checkStream(destination);
       } catch (IOException e) {
-        if (e instanceof RemoteResource.RejectedException || hasLasted(destination.changedMillis(), ENABLE_PATIENCE)) {
+        if (e instanceof RemoteResource.RejectedException
+            || hasLasted(destination.changedMillis(), ENABLE_PATIENCE)) {
           finish(table, destination, Status.ENABLE_FAILED, String.valueOf(e.getMessage()));
         }
         return;
@@ -178,25 +207,46 @@ public final class Destinations {
     }
   }
 
-  private void checkStream(KinesisDestination destination) throws IOException, InterruptedException {
+  private void checkStream(KinesisDestination destination)
+      throws IOException, InterruptedException {
     RemoteResource stream = RemoteResource.stream(context.options(), destination.streamArn());
-    Map<?, ?> response = stream.call("DescribeStreamSummary", JsonOut.start().string("StreamName", stream.arn().name()));
+    Map<?, ?> response =
+        stream.call(
+            "DescribeStreamSummary", JsonOut.start().string("StreamName", stream.arn().name()));
     // A stream is UPDATING while it is resharded, and accepts records meanwhile.
     if (!(response.get("StreamDescriptionSummary") instanceof Map<?, ?> summary
-        && summary.get("StreamStatus") instanceof String status && status.matches("ACTIVE|UPDATING"))) {
+        && summary.get("StreamStatus") instanceof String status
+        && status.matches("ACTIVE|UPDATING"))) {
       throw new IOException("the data stream " + stream.arn().name() + " is not active");
     }
   }
 
   private Trigger newTrigger(Table table, KinesisDestination destination) {
-    return new Trigger(uuid(table, destination), destination.streamArn(), TableStream.arn(table.arn(), destination.label()), false,
-        Trigger.Delivery.toKinesis(destination.precision()), new TreeMap<>(), Trigger.State.ENABLED, Trigger.USER_ACTION, Trigger.Positions.NEW, context.nowMillis());
+    return new Trigger(
+        uuid(table, destination),
+        destination.streamArn(),
+        TableStream.arn(table.arn(), destination.label()),
+        false,
+        Trigger.Delivery.toKinesis(destination.precision()),
+        new TreeMap<>(),
+        Trigger.State.ENABLED,
+        Trigger.USER_ACTION,
+        Trigger.Positions.NEW,
+        context.nowMillis());
   }
 
   private void update(Table table, KinesisDestination destination) {
     Trigger.Delivery wanted = Trigger.Delivery.toKinesis(destination.precision());
-    @Nullable Trigger trigger = triggers.store().change(uuid(table, destination),
-        it -> it.delivery().equals(wanted) ? it : it.with(it.function(), wanted).with(it.state(), it.reason(), context.nowMillis()));
+    @Nullable Trigger trigger =
+        triggers
+            .store()
+            .change(
+                uuid(table, destination),
+                it ->
+                    it.delivery().equals(wanted)
+                        ? it
+                        : it.with(it.function(), wanted)
+                            .with(it.state(), it.reason(), context.nowMillis()));
     if (trigger == null) {
       finish(table, destination, Status.DISABLED, NO_TRIGGER);
     } else if (hasLasted(trigger.modifiedMillis(), Triggers.SETTLED)) {
@@ -215,8 +265,20 @@ public final class Destinations {
     TriggerStatus status = triggers.status(trigger);
     if (isDrained) {
       finish(table, destination, Status.DISABLED, status.losses());
-    } else if (status.isFailing() && hasLasted(Math.max(destination.changedMillis(), status.succeededMillis()), DRAIN_PATIENCE)) {
-      finish(table, destination, Status.DISABLED, sentences("The last changes were not delivered: " + status.error(), status.losses()));
+    } else if (status.isFailing()
+        && hasLasted(
+            Math.max(destination.changedMillis(), status.succeededMillis()), DRAIN_PATIENCE)) {
+      finish(
+          table,
+          destination,
+          Status.DISABLED,
+          sentences("The last changes were not delivered: " + status.error(), status.losses()));
+    } else if (context.streams().findRetained(trigger.streamArn()) == null) {
+      finish(
+          table,
+          destination,
+          Status.DISABLED,
+          "The last changes may have expired before their delivery");
     }
   }
 
@@ -224,7 +286,9 @@ public final class Destinations {
   private boolean isDrained(Trigger trigger) throws IOException {
     @Nullable TableStream stream = context.streams().findRetained(trigger.streamArn());
     // The children of a split can have records before the catalogue lists them.
-    if (stream == null || (catalogue.owner(stream.table().id()) != null && !stream.table().schema().partitioning().planned().isEmpty())) {
+    if (stream == null
+        || (catalogue.owner(stream.table().id()) != null
+            && !stream.table().schema().partitioning().planned().isEmpty())) {
       return false;
     }
     CheckpointTable checkpoints = new CheckpointTable(context, trigger);
@@ -238,21 +302,31 @@ public final class Destinations {
 
   private void finish(Table table, KinesisDestination seen, Status status, String problem) {
     KinesisDestination next = seen.with(status, problem, context.nowMillis());
-    Table changed = catalogue.change(table.name(), now ->
-        now.id() == table.id() && now.servesItems() && seen.equals(now.derivedState().streams().destination())
-            ? now.withDerivedState(it -> it.withDestination(next)) : now);
+    Table changed =
+        catalogue.change(
+            table.name(),
+            now ->
+                now.id() == table.id()
+                        && now.servesItems()
+                        && seen.equals(now.derivedState().streams().destination())
+                    ? now.withDerivedState(it -> it.withDestination(next))
+                    : now);
     if (!problem.isEmpty() && changed.derivedState().streams().destinations().contains(next)) {
-      LOGGER.log(System.Logger.Level.WARNING, "the Kinesis destination of table " + table.name() + " is " + status + ": " + problem);
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "the Kinesis destination of table " + table.name() + " is " + status + ": " + problem);
     }
   }
 
   private boolean hasDestination(Trigger trigger) {
     @Nullable Table table = catalogue.find(trigger.table());
-    @Nullable KinesisDestination destination = table == null ? null : table.derivedState().streams().destination();
+    @Nullable KinesisDestination destination =
+        table == null ? null : table.derivedState().streams().destination();
     return table != null && destination != null && trigger.uuid().equals(uuid(table, destination));
   }
 
-  /// Deletes a trigger whose destination has ended, or that has delivered the rest of a deleted table.
+  /// Deletes a trigger whose destination has ended, or that has delivered the rest of a deleted
+  /// table.
   private void retireIfUnused(Trigger trigger) throws IOException {
     if (hasDestination(trigger)) {
       return;
@@ -271,18 +345,29 @@ public final class Destinations {
     }
   }
 
-  /// Ends the trigger of a deleted table. After a loss, it stays for a day to keep the alarm raised.
+  /// Ends the trigger of a deleted table. After a loss, it stays for a day to keep the alarm
+  /// raised.
   private void end(Trigger trigger, String losses) {
     if (losses.isEmpty()) {
       delete(trigger);
     } else {
       LOGGER.log(System.Logger.Level.WARNING, trigger.name() + ": " + losses);
-      triggers.store().change(trigger.uuid(), it -> it.with(Trigger.State.DISABLED, losses, context.nowMillis()));
+      triggers
+          .store()
+          .change(
+              trigger.uuid(), it -> it.with(Trigger.State.DISABLED, losses, context.nowMillis()));
     }
   }
 
   private void delete(Trigger trigger) {
-    triggers.store().change(trigger.uuid(), it -> it.state() == Trigger.State.DELETING ? it : it.with(Trigger.State.DELETING, Trigger.USER_ACTION, context.nowMillis()));
+    triggers
+        .store()
+        .change(
+            trigger.uuid(),
+            it ->
+                it.state() == Trigger.State.DELETING
+                    ? it
+                    : it.with(Trigger.State.DELETING, Trigger.USER_ACTION, context.nowMillis()));
     triggers.wake();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.SimulatedKinesis;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
@@ -66,6 +67,9 @@ final class Operator {
     admin.tryOnce("SetSetting", "{'Name':'slow-request','Value':'1s'}");
     admin.tryOnce("ResetSetting", "{'Name':'tables-max'}");
     calls.once("ListSettings", "{}");
+    admin.tryOnce(
+        "EnableKinesisStreamingDestination",
+        "{'TableName':'%s','StreamArn':'%s'}".formatted(Witness.TABLE, SimulatedKinesis.ARN));
     new SizeLimits(calls).checkOldImages();
     witness.split();
     witness.checkBackup();

@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation.control;
 
 import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.SimulatedKinesis;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.invariant.TableHistory.Step;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ final class TableRequests {
   private static final String POLICY = "policy";
   private static final String ITEM = "item";
   private static final String ON = "on";
+  private static final String DATA_STREAM = "'StreamArn':'" + SimulatedKinesis.ARN + "'";
   private static final String KEY = "{'p':{'S':'key'}}";
 
   private final String name;
@@ -205,6 +207,13 @@ final class TableRequests {
             List.of("DescribeContributorInsights", table),
             List.of("ListContributorInsights", "{}"),
             List.of("DescribeKinesisStreamingDestination", table),
+            List.of("EnableKinesisStreamingDestination", body(DATA_STREAM)),
+            List.of(
+                "UpdateKinesisStreamingDestination",
+                body(
+                    DATA_STREAM
+                        + ",'UpdateKinesisStreamingConfiguration':{'ApproximateCreationDateTimePrecision':'MICROSECOND'}")),
+            List.of("DisableKinesisStreamingDestination", body(DATA_STREAM)),
             List.of("DescribeTableReplicaAutoScaling", table),
             List.of("ListPartitions", table),
             List.of("ListHotKeys", table),

@@ -9,9 +9,11 @@ import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedKinesis;
 import dev.evenkeel.simulation.SimulatedService;
+import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.global.World;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.util.ArrayList;
@@ -34,7 +36,9 @@ class KinesisDestinationTest {
   private static final String MICROSECOND =
       "KinesisStreamingConfiguration':{'ApproximateCreationDateTimePrecision':'MICROSECOND'}";
 
-  private final ZonedRegion region = Calls.start(3, 3, 2, it -> it.clockError(0)).region;
+  private final ZonedRegion region =
+      Calls.start(ZonedRegion.growing(new Simulator(3), 3, World.LOG), 2, it -> it.clockError(0))
+          .region;
   private final Calls calls = new Calls(region);
   private final SimulatedKinesis kinesis = region.functions().kinesis;
   private final List<Map<String, AttributeValue>> received = new ArrayList<>();
@@ -93,7 +97,7 @@ class KinesisDestinationTest {
   }
 
   private void awaitAlarm(String text) {
-    calls.untilOk("DescribeAlarms", "{}", text);
+    calls.untilOk("ListAlarms", "{}", text);
   }
 
   /// Only the checkpoints of a trigger remain when everything else about it is gone.
@@ -155,7 +159,7 @@ class KinesisDestinationTest {
 
     awaitAll();
     assertThat(received).allMatch(each -> change(each).containsKey("NewImage"));
-    assertThat(calls.describeStream(arn)).hasSize(2);
+    assertThat(calls.readShards(arn)).hasSize(2);
     assertThat(calls.readStream(arn).stream().flatMap(page -> Calls.members(page, "S").stream()))
         .containsExactlyInAnyOrder("key1", "between", "key2");
   }
@@ -303,6 +307,7 @@ class KinesisDestinationTest {
         .contains("must be ACTIVE to perform DISABLE");
     assertThat(rejection("Disable", DESTINATION.formatted("").replace("orders", "nosuch")))
         .contains("Table: nosuch not found");
+    assertThat(rejection("Describe", Calls.named("nosuch"))).contains("Table: nosuch not found");
     assertThat(rejection("Update", other.formatted(",'Update" + MICROSECOND)))
         .contains("No streaming destination with streamArn");
     assertThat(rejection("Update", DESTINATION.formatted(""))).contains("cannot be null");

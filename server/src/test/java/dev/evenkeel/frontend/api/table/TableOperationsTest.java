@@ -165,10 +165,8 @@ final class TableOperationsTest {
   }
 
   @Test
-  void kinesisAndInsightsAreDisabledByDefault() {
+  void insightsAreDisabledByDefault() {
     tables.create("abc");
-    assertThat(tables.call("DescribeKinesisStreamingDestination", "{\"TableName\":\"abc\"}"))
-        .isEqualTo("{\"TableName\":\"abc\",\"KinesisDataStreamDestinations\":[]}");
     assertThat(tables.call("DescribeContributorInsights", "{\"TableName\":\"abc\"}"))
         .isEqualTo("{\"TableName\":\"abc\",\"ContributorInsightsStatus\":\"DISABLED\"}");
     assertThat(
@@ -177,7 +175,5 @@ final class TableOperationsTest {
         .isEqualTo(
             "ResourceNotFoundException: Requested resource not found: Index: nope not found for"
                 + " table: abc");
-    assertThat(tables.rejection("DescribeKinesisStreamingDestination", "{\"TableName\":\"abd\"}"))
-        .isEqualTo("ResourceNotFoundException: Requested resource not found: Table: abd not found");
   }
 }
