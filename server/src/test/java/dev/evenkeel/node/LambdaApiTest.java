@@ -162,6 +162,8 @@ class LambdaApiTest {
         "audit|,'FilterCriteria':{'Filters':[{'Pattern':'{\\'a\\':1}'}]}|Invalid filter pattern",
         "audit|,'DestinationConfig':{'OnFailure':{'Destination':'arn:aws:sqs:a:1:q'}}|name a bucket",
         "audit|,'DestinationConfig':{'OnFailure':{'Destination':'arn:aws:s3:::../keys'}}|name a bucket",
+        "audit|,'DestinationConfig':{'OnFailure':{'Destination':'arn:aws:sqs:a:000000000000:q'}}|add it to the server's --sqs-queues",
+        "audit|,'DestinationConfig':{'OnFailure':{'Destination':'arn:aws:kinesis:a:000000000000:stream/s'}}|isn't supported as a destination",
         "audit|,,|not valid JSON"
       })
   void invalidMappingIsRejectedByName(String function, @Nullable String more, String message) {

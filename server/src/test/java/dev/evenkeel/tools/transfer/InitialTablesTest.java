@@ -131,6 +131,7 @@ class InitialTablesTest {
           sam | ReadCapacityUnits:3; created table Others; Tags; Misplaced (outside Properties); left out table Live; --functions Mail=URL
           serverless-variables | ScannedCount:1; NEW_IMAGE; BatchSize:10,; WindowInSeconds:3; [{exists:false}]; package.json: left out; missing.yml
           cdk | IndexName:owners; AttributeName:expires; BatchSize:7; OrdersA9B65338: 1 item; AWS::IAM::Role
+          kinesis | is ENABLE_FAILED: changes is not allowed; left out the DestinationConfig; Queue Failed is not allowed; MaximumRetryAttempts:0
           yaml-items | ScannedCount:2
           workbench-plain-map | options:{M:{heated:{BOOL:true},level:{N:2}}}
           workbench-doubled-map | options:{M:{heated:{BOOL:true},level:{N:2}}}
