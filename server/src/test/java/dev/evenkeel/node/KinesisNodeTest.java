@@ -44,12 +44,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.signer.Aws4Signer;
+import software.amazon.awssdk.auth.signer.params.Aws4SignerParams;
 import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpFullRequest;
 import software.amazon.awssdk.http.SdkHttpMethod;
-import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
-import software.amazon.awssdk.http.auth.spi.signer.HttpSigner;
-import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.regions.Region;
 
 /// Runs a node whose data stream, queue and function are one HTTP server.
 @Tag("extended")
@@ -127,7 +128,7 @@ class KinesisNodeTest {
       expectDelivery(client, "first");
       client.call(DynamoClient.ADMIN + "Reset", Map.of());
       expectDelivery(client, "second");
-      client.call(DynamoClient.ADMIN + "SaveState", Map.of());
+      client.call(DynamoClient.ADMIN + "Save", Map.of());
       client.call(DynamoClient.ADMIN + "Reset", Map.of());
       expectDelivery(client, "third");
     }
@@ -146,7 +147,9 @@ class KinesisNodeTest {
     messages.clear();
   }
 
+  /// The SDK's newer signer signs one more header, which these services do not need.
   @Test
+  @SuppressWarnings("deprecation")
   void aRequestHasTheSignatureThatTheSdkComputes() throws Exception {
     CompletableFuture<Map<String, List<String>>> received = new CompletableFuture<>();
     server.removeContext("/");
@@ -167,8 +170,11 @@ class KinesisNodeTest {
           .isEqualTo(200);
     }
     Map<String, List<String>> headers = received.join();
-    SdkHttpRequest.Builder request =
-        SdkHttpRequest.builder().method(SdkHttpMethod.POST).uri(URI.create(url));
+    SdkHttpFullRequest.Builder request =
+        SdkHttpFullRequest.builder()
+            .contentStreamProvider(ContentStreamProvider.fromUtf8String("{}"))
+            .method(SdkHttpMethod.POST)
+            .uri(URI.create(url));
     Stream.of("Content-Type", "X-Amz-Target")
         .forEach(name -> request.putHeader(name, headers.get(name)));
     Instant time =
@@ -178,15 +184,15 @@ class KinesisNodeTest {
 
     assertThat(headers.get("Authorization"))
         .isEqualTo(
-            AwsV4HttpSigner.create()
-                .sign(it ->
-                    it.identity(AwsCredentialsIdentity.create("id", "secret"))
-                        .request(request.build())
-                        .payload(ContentStreamProvider.fromUtf8String("{}"))
-                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "kinesis")
-                        .putProperty(AwsV4HttpSigner.REGION_NAME, "eu-west-1")
-                        .putProperty(HttpSigner.SIGNING_CLOCK, Clock.fixed(time, ZoneOffset.UTC)))
-                .request()
+            Aws4Signer.create()
+                .sign(
+                    request.build(),
+                    Aws4SignerParams.builder()
+                        .awsCredentials(AwsBasicCredentials.create("id", "secret"))
+                        .signingName("kinesis")
+                        .signingRegion(Region.EU_WEST_1)
+                        .signingClockOverride(Clock.fixed(time, ZoneOffset.UTC))
+                        .build())
                 .headers()
                 .get("Authorization"));
   }

@@ -68,7 +68,7 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup(
               "Exports, imports and triggers",
               "",
-              "buckets buckets-endpoint functions function-timeout function-concurrency"),
+              "buckets buckets-endpoint functions function-timeout function-concurrency kinesis-streams kinesis-endpoint kinesis-profile sqs-queues sqs-endpoint sqs-profile"),
           new HelpGroup(
               "Tests",
               "",
