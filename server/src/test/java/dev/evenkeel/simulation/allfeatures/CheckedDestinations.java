@@ -45,6 +45,10 @@ final class CheckedDestinations {
 
   private void receive(Map<String, AttributeValue> record) {
     records++;
+    if (mustBeSilent) {
+      // The checker does not know the writes of a clone.
+      return;
+    }
     Map<String, AttributeValue> members = new TreeMap<>(record);
     members.remove("userIdentity", AttributeValue.Null.INSTANCE);
     Change change = all.items.change(members);
