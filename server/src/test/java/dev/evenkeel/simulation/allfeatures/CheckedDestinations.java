@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.guarantees.Change;
 import dev.evenkeel.guarantees.Deliveries;
 import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.simulation.SimulatedKinesis;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.tools.client.Responses;
@@ -68,6 +69,17 @@ final class CheckedDestinations {
   /// Checks that a new, restored or copied cluster has sent nothing on its own.
   void requireSilence() {
     Guarantee.STREAMED.require(records == 0, "a copy of", cluster.name(), "has sent to Kinesis");
+  }
+
+  /// Checks that a cluster that was restored from this one's archive lists a destination as
+  /// disabled.
+  void checkRestored(CheckedTable source, Period period, Cluster restored) {
+    @Nullable Watched known = watched.get(source.name);
+    if (known != null && known.table == source && known.since < period.from() && !isCopy) {
+      String status = restored.destinations.status(source);
+      Guarantee.STREAMED.require(
+          status.equals("DISABLED"), "the restored destination of", source.view, "is", status);
+    }
   }
 
   /// Enables the destination of each table that has no active one.

@@ -180,6 +180,7 @@ final class RegionRestore {
             source.scaledSince > period.from() || new CapacityChanges(restored).hasAutoScaling(),
             name,
             "has lost its auto scaling");
+        lost.destinations.checkRestored(source, period, restored);
         if (name.equals(Site.TABLE)) {
           Guarantee.EXACT.require(
               seconds != null || end.from() == 0 || summary.contains("become regional"),

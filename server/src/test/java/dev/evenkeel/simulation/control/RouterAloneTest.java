@@ -7,6 +7,7 @@ import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.SimulatedKinesis;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -157,6 +158,13 @@ class RouterAloneTest {
       note(response.body());
       responses.put(operation, response);
     }
+    changeDestination("Enable", "", "ACTIVE", responses);
+    changeDestination(
+        "Update",
+        ",'UpdateKinesisStreamingConfiguration':{'ApproximateCreationDateTimePrecision':'MICROSECOND'}",
+        "ACTIVE",
+        responses);
+    changeDestination("Disable", "", "DISABLED", responses);
     awaitStatus("\"TableStatus\":\"ACTIVE\"");
     simulator.await(
         () -> call("DescribeTable", "{\"TableName\":\"copy\"}").body().contains("ACTIVE"));
@@ -173,6 +181,17 @@ class RouterAloneTest {
     assertThat(responses.keySet()).containsAll(operations());
     StorageNode storage = Objects.requireNonNull(router.storage());
     assertThat(storage.replicas()).isEmpty();
+  }
+
+  private void changeDestination(
+      String verb, String more, String status, Map<String, ClientResponse> responses) {
+    String operation = verb + "KinesisStreamingDestination";
+    String request = "{'TableName':'tab','StreamArn':'%s'%s}".formatted(SimulatedKinesis.ARN, more);
+    responses.put(operation, call(operation, request.replace('\'', '"')));
+    simulator.await(() ->
+        call("DescribeKinesisStreamingDestination", "{\"TableName\":\"tab\"}")
+            .body()
+            .contains(status));
   }
 
   /// Returns the API operations that the server implements.
