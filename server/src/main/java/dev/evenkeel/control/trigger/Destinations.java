@@ -286,9 +286,7 @@ public final class Destinations {
   private boolean isDrained(Trigger trigger) throws IOException {
     @Nullable TableStream stream = context.streams().findRetained(trigger.streamArn());
     // The children of a split can have records before the catalogue lists them.
-    if (stream == null
-        || (catalogue.owner(stream.table().id()) != null
-            && !stream.table().schema().partitioning().planned().isEmpty())) {
+    if (stream == null || !stream.table().schema().partitioning().planned().isEmpty()) {
       return false;
     }
     CheckpointTable checkpoints = new CheckpointTable(context, trigger);
@@ -341,7 +339,9 @@ public final class Destinations {
     } else if (isDrained(trigger)) {
       end(trigger, triggers.status(trigger).losses());
     } else if (context.streams().findRetained(trigger.streamArn()) == null) {
-      end(trigger, "The last changes of the deleted table expired before their delivery");
+      // This also ends the trigger of a table that was deleted during a split, whose children it
+      // cannot read.
+      end(trigger, "The last changes of the deleted table may have expired before their delivery");
     }
   }
 

@@ -11,11 +11,14 @@
 /// of its first child. Leadership thus spreads the work, and an applied write wakes its worker
 /// without a message.
 ///
+/// A Kinesis destination is a trigger on a hidden stream. `Destinations` keeps that trigger in step
+/// with the table's catalogue entry, and a `KinesisSender` takes the place of the `Invoker`.
+///
 /// ## Invariants
 ///
 /// * A checkpoint passes a record only after the function has accepted it, a filter has rejected
-///   it, or its discard is stored in the failure bucket.
-/// * A record is sent only together with or after all earlier records of its partition key.
+///   it, or its discard is stored in the failure bucket or queue.
+/// * A function gets a record only together with or after all earlier records of its partition key.
 /// * A worker *claims* the checkpoint before its first call. It waits for the previous claim's
 ///   release for as long as that claim's process is reachable and a call could still be running.
 ///   Every write is conditional on the claim, so a former owner cannot move the checkpoint.
