@@ -12,7 +12,12 @@ import java.util.regex.Pattern;
 /// @param urls by function name
 /// @param timeout how long a call may take
 /// @param concurrency the maximum number of calls that this process makes to one function at once
-public record FunctionSettings(Map<String, URI> urls, Duration timeout, int concurrency, ServiceSettings kinesis, ServiceSettings queues) {
+public record FunctionSettings(
+    Map<String, URI> urls,
+    Duration timeout,
+    int concurrency,
+    ServiceSettings kinesis,
+    ServiceSettings queues) {
   private static final Pattern ENTRY = Pattern.compile("([\\w-]{1,64}(?::[\\w-]{1,128})?)=(.*)");
 
   /// Lambda's limit.

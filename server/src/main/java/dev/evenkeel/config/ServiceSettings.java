@@ -1,10 +1,10 @@
 package dev.evenkeel.config;
 
 import java.net.URI;
-
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import java.util.Set;
+
 /// A service that is compatible with Kinesis or SQS, and what clients may name in it.
 ///
 /// @param names the allowed streams or queues
@@ -19,7 +19,11 @@ public record ServiceSettings(Set<String> names, @Nullable URI endpoint, @Nullab
       if (entry.strip().matches("[\\w.-]{1,128}")) {
         names.add(entry.strip());
       } else if (!entry.isBlank()) {
-        throw CommandException.usage(list.source() + ": '" + entry + "' is not a name; expected letters, digits, '-', '_' and '.'");
+        throw CommandException.usage(
+            list.source()
+                + ": '"
+                + entry
+                + "' is not a name; expected letters, digits, '-', '_' and '.'");
       }
     }
     return names;

@@ -301,17 +301,51 @@ public final class SettingKeys {
   public static final SettingKey<Duration> FUNCTION_TIMEOUT = add(FunctionSettings.TIMEOUT);
   public static final SettingKey<Integer> FUNCTION_CONCURRENCY = add(FunctionSettings.CONCURRENCY);
 
-  public static final SettingKey<Set<String>> KINESIS_STREAMS = define(Kind.LIST, "kinesis-streams", "NAME,...", "", ServiceSettings::names, "Kinesis data streams that tables may send their changes to.");
+  public static final SettingKey<Set<String>> KINESIS_STREAMS =
+      define(
+          Kind.LIST,
+          "kinesis-streams",
+          "NAME,...",
+          "",
+          ServiceSettings::names,
+          "Kinesis data streams that tables may send their changes to.");
 
-  public static final SettingKey<URI> KINESIS_ENDPOINT = optional("kinesis-endpoint", "URL", ServiceSettings::endpoint, "Endpoint of the Kinesis-compatible service that has those streams.");
+  public static final SettingKey<URI> KINESIS_ENDPOINT =
+      optional(
+          "kinesis-endpoint",
+          "URL",
+          ServiceSettings::endpoint,
+          "Endpoint of the Kinesis-compatible service that has those streams.");
 
-  public static final SettingKey<String> KINESIS_PROFILE = optional("kinesis-profile", "NAME", SettingValue::value, "AWS profile for that endpoint (default: the process's AWS credentials).");
+  public static final SettingKey<String> KINESIS_PROFILE =
+      optional(
+          "kinesis-profile",
+          "NAME",
+          SettingValue::value,
+          "AWS profile for that endpoint (default: the process's AWS credentials).");
 
-  public static final SettingKey<Set<String>> SQS_QUEUES = define(Kind.LIST, "sqs-queues", "NAME,...", "", ServiceSettings::names, "SQS queues that triggers may report discarded batches to.");
+  public static final SettingKey<Set<String>> SQS_QUEUES =
+      define(
+          Kind.LIST,
+          "sqs-queues",
+          "NAME,...",
+          "",
+          ServiceSettings::names,
+          "SQS queues that triggers may report discarded batches to.");
 
-  public static final SettingKey<URI> SQS_ENDPOINT = optional("sqs-endpoint", "URL", ServiceSettings::endpoint, "Endpoint of the SQS-compatible service that has those queues.");
+  public static final SettingKey<URI> SQS_ENDPOINT =
+      optional(
+          "sqs-endpoint",
+          "URL",
+          ServiceSettings::endpoint,
+          "Endpoint of the SQS-compatible service that has those queues.");
 
-  public static final SettingKey<String> SQS_PROFILE = optional("sqs-profile", "NAME", SettingValue::value, "AWS profile for that endpoint (default: the process's AWS credentials).");
+  public static final SettingKey<String> SQS_PROFILE =
+      optional(
+          "sqs-profile",
+          "NAME",
+          SettingValue::value,
+          "AWS profile for that endpoint (default: the process's AWS credentials).");
 
   public static final SettingKey<Long> ARCHIVE_MAX =
       optional(

@@ -1,8 +1,5 @@
 package dev.evenkeel.config;
 
-import java.net.URI;
-
-import java.util.Set;
 import static dev.evenkeel.config.SettingKeys.ADVERTISE;
 import static dev.evenkeel.config.SettingKeys.ALARM_WEBHOOK;
 import static dev.evenkeel.config.SettingKeys.ALERTMANAGER;
@@ -34,12 +31,6 @@ import static dev.evenkeel.config.SettingKeys.ENCRYPTION_KEYS;
 import static dev.evenkeel.config.SettingKeys.ENCRYPTION_KEYS_COMMAND;
 import static dev.evenkeel.config.SettingKeys.EXIT_WITH_PARENT;
 import static dev.evenkeel.config.SettingKeys.FUNCTIONS;
-import static dev.evenkeel.config.SettingKeys.KINESIS_STREAMS;
-import static dev.evenkeel.config.SettingKeys.KINESIS_ENDPOINT;
-import static dev.evenkeel.config.SettingKeys.KINESIS_PROFILE;
-import static dev.evenkeel.config.SettingKeys.SQS_QUEUES;
-import static dev.evenkeel.config.SettingKeys.SQS_ENDPOINT;
-import static dev.evenkeel.config.SettingKeys.SQS_PROFILE;
 import static dev.evenkeel.config.SettingKeys.FUNCTION_CONCURRENCY;
 import static dev.evenkeel.config.SettingKeys.FUNCTION_TIMEOUT;
 import static dev.evenkeel.config.SettingKeys.INDEX_WAIT;
@@ -51,6 +42,9 @@ import static dev.evenkeel.config.SettingKeys.IN_MEMORY;
 import static dev.evenkeel.config.SettingKeys.JOIN;
 import static dev.evenkeel.config.SettingKeys.KEEP_VERSION;
 import static dev.evenkeel.config.SettingKeys.KEY;
+import static dev.evenkeel.config.SettingKeys.KINESIS_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.KINESIS_PROFILE;
+import static dev.evenkeel.config.SettingKeys.KINESIS_STREAMS;
 import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
 import static dev.evenkeel.config.SettingKeys.LIKE_AWS;
@@ -86,6 +80,9 @@ import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
 import static dev.evenkeel.config.SettingKeys.SHARD_LIFETIME;
 import static dev.evenkeel.config.SettingKeys.SHORT_RETENTION;
 import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
+import static dev.evenkeel.config.SettingKeys.SQS_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.SQS_PROFILE;
+import static dev.evenkeel.config.SettingKeys.SQS_QUEUES;
 import static dev.evenkeel.config.SettingKeys.STOP_WAIT;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.TEST_CONTROLS;
@@ -98,11 +95,13 @@ import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.platform.encryption.KeySource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -191,7 +190,12 @@ public final class SettingsReader {
         archive,
         archiveLimits(archive),
         buckets,
-        new FunctionSettings(get(FUNCTIONS), get(FUNCTION_TIMEOUT), get(FUNCTION_CONCURRENCY), service(KINESIS_STREAMS, KINESIS_ENDPOINT, KINESIS_PROFILE), service(SQS_QUEUES, SQS_ENDPOINT, SQS_PROFILE)),
+        new FunctionSettings(
+            get(FUNCTIONS),
+            get(FUNCTION_TIMEOUT),
+            get(FUNCTION_CONCURRENCY),
+            service(KINESIS_STREAMS, KINESIS_ENDPOINT, KINESIS_PROFILE),
+            service(SQS_QUEUES, SQS_ENDPOINT, SQS_PROFILE)),
         serverTls(),
         member,
         sites,
@@ -467,11 +471,14 @@ public final class SettingsReader {
         get(BACKUP_MAX));
   }
 
-  private ServiceSettings service(SettingKey<Set<String>> names, SettingKey<URI> endpoint, SettingKey<String> profile) throws CommandException {
+  private ServiceSettings service(
+      SettingKey<Set<String>> names, SettingKey<URI> endpoint, SettingKey<String> profile)
+      throws CommandException {
     if (!get(names).isEmpty() && !isSet(endpoint)) {
       throw error(names, " requires an endpoint; pass --" + endpoint.name());
     }
-    return new ServiceSettings(get(names), isSet(endpoint) ? get(endpoint) : null, isSet(profile) ? get(profile) : null);
+    return new ServiceSettings(
+        get(names), isSet(endpoint) ? get(endpoint) : null, isSet(profile) ? get(profile) : null);
   }
 
   private @Nullable ServerTls serverTls() throws CommandException {

@@ -1,37 +1,37 @@
 package dev.evenkeel.node;
 
-import java.net.URI;
-
-import dev.evenkeel.tools.client.Signer;
-import dev.evenkeel.tools.client.Profile;
-import dev.evenkeel.config.ServiceSettings;
-import java.nio.file.Path;
-import java.util.regex.Matcher;
-import dev.evenkeel.tools.client.HttpService;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import dev.evenkeel.platform.runtime.CredentialSource;
-import java.util.Map;
-import dev.evenkeel.tools.client.Credentials;
-import dev.evenkeel.platform.environment.ServiceTransport;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.FunctionSettings;
+import dev.evenkeel.config.ServiceSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.platform.environment.FunctionTransport;
+import dev.evenkeel.platform.environment.ServiceTransport;
+import dev.evenkeel.platform.runtime.CredentialSource;
 import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.HttpFunctions;
+import dev.evenkeel.tools.client.HttpService;
+import dev.evenkeel.tools.client.Profile;
+import dev.evenkeel.tools.client.Signer;
 import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Connects triggers to a node's settings and files.
 final class TriggerWiring {
-  private static final Pattern AWS_HOST = Pattern.compile(".+\\.([a-z-]+-\\d+)\\.(?:vpce\\.)?(?:amazonaws\\.com(?:\\.cn)?|api\\.aws)");
+  private static final Pattern AWS_HOST =
+      Pattern.compile(".+\\.([a-z-]+-\\d+)\\.(?:vpce\\.)?(?:amazonaws\\.com(?:\\.cn)?|api\\.aws)");
 
   private TriggerWiring() {}
 
@@ -54,9 +54,13 @@ final class TriggerWiring {
         transport,
         functions.timeout(),
         functions.concurrency(),
-        UUID.nameUUIDFromBytes(place.getBytes(UTF_8)).toString(), service(Signer.Service.KINESIS, functions.kinesis(), lifecycle), service(Signer.Service.SQS, functions.queues(), lifecycle)); }
+        UUID.nameUUIDFromBytes(place.getBytes(UTF_8)).toString(),
+        service(Signer.Service.KINESIS, functions.kinesis(), lifecycle),
+        service(Signer.Service.SQS, functions.queues(), lifecycle));
+  }
 
-  private static ServiceTransport service(Signer.Service service, ServiceSettings settings, Lifecycle lifecycle) throws IOException {
+  private static ServiceTransport service(
+      Signer.Service service, ServiceSettings settings, Lifecycle lifecycle) throws IOException {
     @Nullable URI endpoint = settings.endpoint();
     if (endpoint == null || settings.names().isEmpty()) {
       return ServiceTransport.NONE;
@@ -65,13 +69,25 @@ final class TriggerWiring {
     // Only AWS accepts the roles of an instance or a container, so only then are they looked up.
     Matcher aws = AWS_HOST.matcher(endpoint.getHost());
     boolean isAws = aws.matches();
-    List<Path> authorities = Stream.ofNullable(variables.get("AWS_CA_BUNDLE")).filter(file -> !file.isEmpty()).map(Path::of).toList();
-    CredentialSource source = lifecycle.add(new CredentialSource(variables, name -> Profile.settings(variables, name), settings.profile(),
-        new CredentialSource.Server(endpoint, isAws ? aws.group(1) : "us-east-1", isAws, authorities)));
-    HttpService.Keys keys = () -> {
-      CredentialSource.@Nullable Key key = source.resolve();
-      return key == null ? null : new Credentials(key.id(), key.secret(), key.sessionToken());
-    };
-    return lifecycle.add(new HttpService(service, settings.names(), endpoint, keys, Trust.withPublic(variables)));
+    List<Path> authorities =
+        Stream.ofNullable(variables.get("AWS_CA_BUNDLE"))
+            .filter(file -> !file.isEmpty())
+            .map(Path::of)
+            .toList();
+    CredentialSource source =
+        lifecycle.add(
+            new CredentialSource(
+                variables,
+                name -> Profile.settings(variables, name),
+                settings.profile(),
+                new CredentialSource.Server(
+                    endpoint, isAws ? aws.group(1) : "us-east-1", isAws, authorities)));
+    HttpService.Keys keys =
+        () -> {
+          CredentialSource.@Nullable Key key = source.resolve();
+          return key == null ? null : new Credentials(key.id(), key.secret(), key.sessionToken());
+        };
+    return lifecycle.add(
+        new HttpService(service, settings.names(), endpoint, keys, Trust.withPublic(variables)));
   }
 }

@@ -596,8 +596,7 @@ final class Wiring {
     control.addAll(BackupOperations.of(tables, backupArchive()));
     control.addAll(transferOperations(tables, policies));
     control.addAll(
-        TriggerOperations.of(
-            triggers, iam.authorizer(), startupState.version(), tables));
+        TriggerOperations.of(triggers, iam.authorizer(), startupState.version(), tables));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(admin);
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));

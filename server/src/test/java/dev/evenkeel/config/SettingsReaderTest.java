@@ -51,7 +51,12 @@ class SettingsReaderTest {
                     Duration.ofDays(1),
                     (4L << 20) * Runtime.getRuntime().availableProcessors()),
                 new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
-                new FunctionSettings(Map.of(), Duration.ofMinutes(1), 64, ServiceSettings.NONE, ServiceSettings.NONE),
+                new FunctionSettings(
+                    Map.of(),
+                    Duration.ofMinutes(1),
+                    64,
+                    ServiceSettings.NONE,
+                    ServiceSettings.NONE),
                 null,
                 null,
                 SiteSettings.NONE,

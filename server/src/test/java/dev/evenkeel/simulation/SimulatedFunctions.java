@@ -27,9 +27,9 @@ public final class SimulatedFunctions {
   private static final long DELAY_NANOS_MAX = 20_000_000;
 
   public final SimulatedKinesis kinesis = new SimulatedKinesis();
- public final SimulatedQueue queues = new SimulatedQueue();
+  public final SimulatedQueue queues = new SimulatedQueue();
 
- private final Simulator simulator;
+  private final Simulator simulator;
   private final SortedMap<String, Handler> handlers = new TreeMap<>();
   private @Nullable RandomGenerator random;
 
@@ -90,7 +90,8 @@ public final class SimulatedFunctions {
             return result;
           }
         };
-    return new TriggerOptions(transport, TIMEOUT, 64, fingerprint, kinesis.transport(tasks), queues.transport(tasks));
+    return new TriggerOptions(
+        transport, TIMEOUT, 64, fingerprint, kinesis.transport(tasks), queues.transport(tasks));
   }
 
   private void travel(Tasks tasks) throws InterruptedException {

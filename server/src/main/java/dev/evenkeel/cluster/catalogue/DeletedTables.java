@@ -1,12 +1,12 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.model.TableStreams;
-import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.model.TableStreams;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,7 +39,8 @@ public final class DeletedTables {
   /// @return the time of the first such call, or [#NO_STREAMS] if the table has no streams
   public long retain(Table table, long nowMillis) {
     Table ended = table.withDerivedState(derivation -> withoutFollowers(derivation, nowMillis));
-    List<StreamSettings> streams = ended.derivedState().streams().retained(nowMillis, TableStreams.RETENTION);
+    List<StreamSettings> streams =
+        ended.derivedState().streams().retained(nowMillis, TableStreams.RETENTION);
     for (StreamSettings stream : streams) {
       if (find(table.name(), stream.label()) == null) {
         records.replace(key(table.name(), stream.label()), null, ended);
@@ -53,14 +54,18 @@ public final class DeletedTables {
   public static long deletedMillis(Table kept) {
     TableStreams streams = kept.derivedState().streams();
     @Nullable KinesisDestination destination = streams.destination();
-    return destination == null ? streams.ended().getLast().endedMillis() : destination.changedMillis();
+    return destination == null
+        ? streams.ended().getLast().endedMillis()
+        : destination.changedMillis();
   }
 
   private static DerivedState withoutFollowers(DerivedState derivation, long nowMillis) {
     DerivedState next = derivation.withStreams(derivation.streams().with(null, nowMillis));
     @Nullable KinesisDestination destination = derivation.streams().destination();
     if (destination != null) {
-      next = next.withDestination(destination.with(KinesisDestination.Status.DISABLING, "", nowMillis));
+      next =
+          next.withDestination(
+              destination.with(KinesisDestination.Status.DISABLING, "", nowMillis));
     }
     for (TableIndex index : derivation.globalIndexes()) {
       next = next.without(index.id());

@@ -1,6 +1,5 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.model.KinesisDestination;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asList;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asNumber;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asText;
@@ -22,6 +21,7 @@ import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.ResourceMetadata;
 import dev.evenkeel.data.model.StreamSettings;
@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 /// `backfilling`, `capacity` {…}, `pending` {…}?, `history` [4 numbers], `vector` (see
 /// [SchemaCodec])?}…], `stream` [label, view]?, `ended streams` [[label, view, when]…], `expiry`
 /// [attribute, status]?, `global` (see [GlobalTableCodec])?, `stream metadata` [{`name`, `tags`
-/// {…}, `policy` […]?}…]?, `kinesis` [{`arn`, `label`, `status`, `precision`, `problem`, `changed`}…]?. An entry without this map has no derived state.
+/// {…}, `policy` […]?}…]?, `kinesis` [{`arn`, `label`, `status`, `precision`, `problem`,
+/// `changed`}…]?. An entry without this map has no derived state.
 final class DerivedStateItem {
   private DerivedStateItem() {}
 
@@ -68,23 +69,34 @@ final class DerivedStateItem {
                   .put("name", it.getKey())
                   .putTexts("tags", it.getValue().tags())
                   .put("policy", it.getValue().policy(), TableItem::policy)
-                  .toValue()); }
+                  .toValue());
+    }
     if (!derivation.streams().destinations().isEmpty()) {
       stored.putList("kinesis", derivation.streams().destinations(), DerivedStateItem::destination);
     }
-    return stored.toValue(); }
+    return stored.toValue();
+  }
 
   private static AttributeValue destination(KinesisDestination destination) {
-    return new ItemFields().put("arn", destination.streamArn()).put("label", destination.label())
-        .put("status", destination.status().name()).put("precision", destination.precision().name())
-        .put("problem", destination.problem()).put("changed", destination.changedMillis()).toValue();
+    return new ItemFields()
+        .put("arn", destination.streamArn())
+        .put("label", destination.label())
+        .put("status", destination.status().name())
+        .put("precision", destination.precision().name())
+        .put("problem", destination.problem())
+        .put("changed", destination.changedMillis())
+        .toValue();
   }
 
   private static KinesisDestination destination(AttributeValue value) {
     ItemFields stored = ItemFields.of(value);
-    return new KinesisDestination(stored.text("arn"), stored.text("label"),
+    return new KinesisDestination(
+        stored.text("arn"),
+        stored.text("label"),
         KinesisDestination.Status.valueOf(stored.text("status")),
-        KinesisDestination.Precision.valueOf(stored.text("precision")), stored.text("problem"), stored.number("changed"));
+        KinesisDestination.Precision.valueOf(stored.text("precision")),
+        stored.text("problem"),
+        stored.number("changed"));
   }
 
   private static Map<String, ResourceMetadata> streamMetadata(ItemFields stored) {
@@ -114,7 +126,10 @@ final class DerivedStateItem {
         new TableStreams(
             stored.optional("stream", it -> stream(asList(it))),
             stored.list("ended streams", DerivedStateItem::ended),
-            streamMetadata(stored), stored.has("kinesis") ? stored.list("kinesis", DerivedStateItem::destination) : List.of()),
+            streamMetadata(stored),
+            stored.has("kinesis")
+                ? stored.list("kinesis", DerivedStateItem::destination)
+                : List.of()),
         stored.optional("expiry", it -> expiry(asList(it))),
         stored.optional("global", it -> GlobalTableCodec.decode(ItemFields.asBytes(it).array())));
   }

@@ -1,9 +1,9 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.Trigger;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -84,7 +84,9 @@ public final class TriggerStore {
         .put("bisect", delivery.bisects())
         .put("partial", delivery.reportsItemFailures())
         .putList("filters", delivery.filters(), AttributeValue.S::new)
-        .put("bucket", delivery.failureBucket()).put("queue", delivery.failureQueue()).put("precision", delivery.precision(), it -> new AttributeValue.S(it.name()))
+        .put("bucket", delivery.failureBucket())
+        .put("queue", delivery.failureQueue())
+        .put("precision", delivery.precision(), it -> new AttributeValue.S(it.name()))
         .putTexts("tags", trigger.tags())
         .put("state", trigger.state().name())
         .put("reason", trigger.reason())
@@ -108,7 +110,10 @@ public final class TriggerStore {
             item.bool("bisect"),
             item.bool("partial"),
             item.list("filters", ItemFields::asText),
-            item.optional("bucket", ItemFields::asText), item.optional("queue", ItemFields::asText), item.optional("precision", it -> KinesisDestination.Precision.valueOf(ItemFields.asText(it)))),
+            item.optional("bucket", ItemFields::asText),
+            item.optional("queue", ItemFields::asText),
+            item.optional(
+                "precision", it -> KinesisDestination.Precision.valueOf(ItemFields.asText(it)))),
         item.texts("tags"),
         Trigger.State.valueOf(item.text("state")),
         item.text("reason"),

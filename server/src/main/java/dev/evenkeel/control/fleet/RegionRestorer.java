@@ -1,7 +1,5 @@
 package dev.evenkeel.control.fleet;
 
-import dev.evenkeel.data.model.KinesisDestination;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -18,6 +16,8 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.Expiry;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.ProvisionedUnits;
 import dev.evenkeel.data.model.RestoreState;
@@ -360,7 +360,12 @@ public final class RegionRestorer {
     // This cluster must not send to the original's data stream until an operator asks for it.
     @Nullable KinesisDestination destination = source.streams().destination();
     if (destination != null && Feature.KINESIS_DESTINATIONS.isIn(catalogue.version().current())) {
-      next = next.withDestination(destination.with(KinesisDestination.Status.DISABLED, "The cluster was restored from an archive", now));
+      next =
+          next.withDestination(
+              destination.with(
+                  KinesisDestination.Status.DISABLED,
+                  "The cluster was restored from an archive",
+                  now));
     }
     @Nullable String attribute = source.expiryAttribute();
     return attribute == null

@@ -88,7 +88,8 @@ public final class AwsImitation implements Imitation, IndexDelays {
     return isStarted ? Transitions.DURATION : Duration.ZERO;
   }
 
-  @Override public boolean isChangingInsights(long id) {
+  @Override
+  public boolean isChangingInsights(long id) {
     return transitions.isChangingInsights(id);
   }
 

@@ -114,7 +114,8 @@ record NewGroups(
                   schema.globalIndexes(),
                   schema.stream(),
                   schema.expiryAttribute(),
-                  filling, schema.capture())),
+                  filling,
+                  schema.capture())),
           time);
     }
     partition.change(new Request.Configure(group.group(), schema), time);

@@ -6,7 +6,6 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
-import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.replication.partition.SplitRecord;
 import dev.evenkeel.service.archive.ArchivedCopies;
@@ -122,12 +121,16 @@ final class SalvagedPartitions {
 
   /// The time must follow the start of the stream, so that the children's shards have parents.
   private static long doneMillis(SalvagedGroup parent, Split split) {
-    return Stream.concat(Stream.ofNullable(parent.schema().stream()), Stream.ofNullable(parent.schema().capture()))
+    return Stream.concat(
+            Stream.ofNullable(parent.schema().stream()),
+            Stream.ofNullable(parent.schema().capture()))
         .mapToLong(stream -> TableStreams.createdMillis(stream.label()) + 1)
-        .reduce(Math.max(split.millis(), TimeUnit.MICROSECONDS.toMillis(parent.state().newestCommit())), Math::max);
+        .reduce(
+            Math.max(split.millis(), TimeUnit.MICROSECONDS.toMillis(parent.state().newestCommit())),
+            Math::max);
   }
 
-private List<SalvagedGroup> salvageChildren(
+  private List<SalvagedGroup> salvageChildren(
       Partition partition, Split split, @Nullable SalvagedGroup parent) throws IOException {
     List<SalvagedGroup> active = new ArrayList<>();
     for (Partition child : partition.split(split.at(), split.first())) {

@@ -32,16 +32,22 @@ record DiscardedBatch(String shardId, List<Event> events, String condition, int 
     if (name == null) {
       return;
     }
-@Nullable Bucket bucket = context.buckets().find(name);
+    @Nullable Bucket bucket = context.buckets().find(name);
     if (bucket == null) {
-      throw new IOException("bucket " + name + " is not in the --buckets of this node"); }
-String time = now.truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", "").replace(':', '.');
+      throw new IOException("bucket " + name + " is not in the --buckets of this node");
+    }
+    String time = now.truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", "").replace(':', '.');
     String day = time.substring(0, time.indexOf('T')).replace('-', '/');
     String key = String.join("/", "aws/lambda", trigger.uuid(), shardId, day, time);
-    bucket.put(key + "-" + id, report.string("payload", new String(Event.payload(events), UTF_8)).toLine()); }
+    bucket.put(
+        key + "-" + id,
+        report.string("payload", new String(Event.payload(events), UTF_8)).toLine());
+  }
 
-  /// The queue's URL only names it in the second request, which also goes to the configured endpoint.
-  private static void send(RemoteResource queue, String message) throws IOException, InterruptedException {
+  /// The queue's URL only names it in the second request, which also goes to the configured
+  /// endpoint.
+  private static void send(RemoteResource queue, String message)
+      throws IOException, InterruptedException {
     JsonOut lookup = JsonOut.start().string("QueueName", queue.arn().name());
     if (!(queue.call("GetQueueUrl", lookup).get("QueueUrl") instanceof String url)) {
       throw new IOException("the response to GetQueueUrl has no QueueUrl");

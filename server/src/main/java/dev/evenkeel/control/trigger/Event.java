@@ -1,10 +1,8 @@
 package dev.evenkeel.control.trigger;
 
-import java.util.zip.CRC32C;
-
-import dev.evenkeel.data.codec.BinaryItem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.frontend.api.stream.RecordJson;
@@ -13,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 
 /// A stream record on its way to a function or to Kinesis.
 final class Event {
@@ -36,12 +35,14 @@ final class Event {
     KeySchema schema = change.page().stream().table().schema().keys();
     BinaryItem keys = RecordJson.keys(schema, change.record());
     AttributeValue key = Objects.requireNonNull(keys.get(schema.attributes().getFirst().name()));
-this.shardId = change.page().shardId(change.record());
+    this.shardId = change.page().shardId(change.record());
     this.sequenceNumber = change.page().sequenceNumber(change.record());
     this.commitMillis = TimeUnit.MICROSECONDS.toMillis(change.record().commitMicros());
     this.json = json;
     this.keyHash = key.hashCode();
- CRC32C checksum = new CRC32C(); checksum.update(keys.bytes()); this.itemHash = (int) checksum.getValue();
+    CRC32C checksum = new CRC32C();
+    checksum.update(keys.bytes());
+    this.itemHash = (int) checksum.getValue();
   }
 
   /// Returns the body of a call.

@@ -2,18 +2,19 @@ package dev.evenkeel.control.trigger;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
 import dev.evenkeel.data.model.Trigger;
-import java.util.Map;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.Set;
 import dev.evenkeel.platform.task.Backoff;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+
 /// Puts records into a Kinesis data stream, until each is accepted or is too large, or the worker
 /// stops. Used by one thread.
 ///
@@ -21,7 +22,8 @@ import java.time.Instant;
 /// an item can arrive out of order. The service assigns records to shards by their partition keys,
 /// so resharding needs nothing here.
 ///
-/// Source: [PutRecords](https://docs.aws.amazon.com/kinesis/latest/APIReference/API_PutRecords.html)
+/// Source:
+/// [PutRecords](https://docs.aws.amazon.com/kinesis/latest/APIReference/API_PutRecords.html)
 final class KinesisSender {
   private static final System.Logger LOGGER = System.getLogger(KinesisSender.class.getName());
 
@@ -36,7 +38,8 @@ final class KinesisSender {
   /// The length of a partition key, which counts towards the limits.
   private static final int KEY_BYTES = 2 * Integer.BYTES;
 
-  private static final Set<String> TOO_LARGE = Set.of("ValidationException", "InvalidArgumentException", "HTTP 413");
+  private static final Set<String> TOO_LARGE =
+      Set.of("ValidationException", "InvalidArgumentException", "HTTP 413");
   private static final Backoff AFTER_FAILURES = Backoff.ofMillis(100, 5_000);
 
   private final TriggerContext context;
@@ -73,7 +76,8 @@ final class KinesisSender {
     return event.json.length + KEY_BYTES;
   }
 
-  /// A record that the service rejects for its size fails the whole call, so a large one goes alone.
+  /// A record that the service rejects for its size fails the whole call, so a large one goes
+  /// alone.
   private static List<Event> nextBatch(List<Event> pending) {
     int count = 0;
     long bytes = 0;
@@ -98,7 +102,8 @@ final class KinesisSender {
         return;
       }
       context.meters().unavailableCalls.increment();
-      worker.report(outcomes -> outcomes.failed(String.valueOf(e.getMessage()), context.nowMillis()));
+      worker.report(
+          outcomes -> outcomes.failed(String.valueOf(e.getMessage()), context.nowMillis()));
       worker.pause(AFTER_FAILURES.delay(failures++));
     }
   }
@@ -158,15 +163,23 @@ final class KinesisSender {
   }
 
   private static byte[] recordStart(Event event) {
-    return ("{\"PartitionKey\":\"" + HexFormat.of().toHexDigits(event.itemHash) + "\",\"Data\":\"").getBytes(UTF_8);
+    return ("{\"PartitionKey\":\"" + HexFormat.of().toHexDigits(event.itemHash) + "\",\"Data\":\"")
+        .getBytes(UTF_8);
   }
 
   /// DynamoDB also skips a change whose JSON is too large for the stream, and counts it.
   private void skip(Event event) {
-    String reason = "skipped a change of " + Instant.ofEpochMilli(event.commitMillis) + ", because its " + size(event) + " bytes are too many for " + stream.arn().name();
+    String reason =
+        "skipped a change of "
+            + Instant.ofEpochMilli(event.commitMillis)
+            + ", because its "
+            + size(event)
+            + " bytes are too many for "
+            + stream.arn().name();
     LOGGER.log(System.Logger.Level.WARNING, trigger.name() + ": " + reason);
     // A checkpoint that has passed the record must also show its loss.
-    worker.report(outcomes -> outcomes.plusDiscarded(1).recovered().lost(reason, context.nowMillis()));
+    worker.report(
+        outcomes -> outcomes.plusDiscarded(1).recovered().lost(reason, context.nowMillis()));
     event.isDone = true;
     context.meters().discarded.increment();
   }

@@ -1,17 +1,18 @@
 package dev.evenkeel.control.trigger;
 
-import java.util.regex.Matcher;
-import tools.jackson.core.JacksonException;
 import dev.evenkeel.data.model.ServiceArn;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
-import java.io.IOException;
-import dev.evenkeel.frontend.api.wire.JsonTree;
-import java.util.Map;
-import java.util.Set;
-import dev.evenkeel.platform.environment.ServiceTransport;
 import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.platform.environment.ServiceTransport;
+import java.io.IOException;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
 /// A Kinesis data stream or an SQS queue. Every call checks that this process's settings allow it,
 /// because they may have changed since a client named it.
 ///
@@ -20,7 +21,15 @@ record RemoteResource(ServiceTransport transport, ServiceArn arn, String setting
   private static final Pattern ERROR_TYPE = Pattern.compile("(?:[\\w.]{0,100}#)?([\\w.]{1,100})");
 
   /// The errors with a status of 400 to 499 that pass with time.
-  private static final Set<String> TRANSIENT = Set.of("LimitExceededException", "ProvisionedThroughputExceededException", "ThrottlingException", "KMSThrottlingException", "RequestThrottled", "HTTP 408", "HTTP 429");
+  private static final Set<String> TRANSIENT =
+      Set.of(
+          "LimitExceededException",
+          "ProvisionedThroughputExceededException",
+          "ThrottlingException",
+          "KMSThrottlingException",
+          "RequestThrottled",
+          "HTTP 408",
+          "HTTP 429");
 
   /// A definite refusal. Its message omits the service's own, which may repeat item data.
   static final class RejectedException extends IOException {
@@ -36,11 +45,13 @@ record RemoteResource(ServiceTransport transport, ServiceArn arn, String setting
   }
 
   static RemoteResource stream(TriggerOptions options, String arn) {
-    return new RemoteResource(options.kinesis(), Objects.requireNonNull(ServiceArn.ofStream(arn)), "--kinesis-streams");
+    return new RemoteResource(
+        options.kinesis(), Objects.requireNonNull(ServiceArn.ofStream(arn)), "--kinesis-streams");
   }
 
   static RemoteResource queue(TriggerOptions options, String arn) {
-    return new RemoteResource(options.queues(), Objects.requireNonNull(ServiceArn.ofQueue(arn)), "--sqs-queues");
+    return new RemoteResource(
+        options.queues(), Objects.requireNonNull(ServiceArn.ofQueue(arn)), "--sqs-queues");
   }
 
   Map<?, ?> call(String operation, JsonOut request) throws IOException, InterruptedException {
@@ -50,7 +61,8 @@ record RemoteResource(ServiceTransport transport, ServiceArn arn, String setting
   /// Returns the members of a successful response. Blocks.
   Map<?, ?> call(String operation, byte[] request) throws IOException, InterruptedException {
     if (!transport.names().contains(arn.name())) {
-      throw new RejectedException("", arn.name() + " is not allowed; add it to " + setting + " on every node");
+      throw new RejectedException(
+          "", arn.name() + " is not allowed; add it to " + setting + " on every node");
     }
     ServiceTransport.Reply reply = transport.call(arn.region(), operation, request);
     Map<?, ?> members = members(reply.body());
@@ -59,7 +71,9 @@ record RemoteResource(ServiceTransport transport, ServiceArn arn, String setting
     }
     String type = errorType(members.get("__type"), "HTTP " + reply.status());
     String message = operation + " for " + arn.name() + " failed with " + type;
-    throw reply.status() / 100 != 4 || TRANSIENT.contains(type) ? new IOException(message) : new RejectedException(type, message);
+    throw reply.status() / 100 != 4 || TRANSIENT.contains(type)
+        ? new IOException(message)
+        : new RejectedException(type, message);
   }
 
   /// Returns the name of an error without its namespace, or the fallback for anything else.
@@ -71,7 +85,9 @@ record RemoteResource(ServiceTransport transport, ServiceArn arn, String setting
   /// A proxy may respond with any text, which has no members.
   private static Map<?, ?> members(String body) {
     try {
-      return !body.isBlank() && JsonTree.read(body) instanceof Map<?, ?> members ? members : Map.of();
+      return !body.isBlank() && JsonTree.read(body) instanceof Map<?, ?> members
+          ? members
+          : Map.of();
     } catch (JacksonException _) {
       return Map.of();
     }

@@ -1,7 +1,7 @@
 package dev.evenkeel.control.trigger;
 
-import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.stream.Position;
@@ -320,7 +320,10 @@ final class ShardWorker implements Runnable {
     List<Event> events = new ArrayList<>();
     for (LocalStream.Change change : page) {
       KinesisDestination.@Nullable Precision precision = options.precision();
-      byte[] json = precision == null ? runner.json.forFunction(change.page(), change.record()) : runner.json.forKinesis(change.page(), change.record(), precision);
+      byte[] json =
+          precision == null
+              ? runner.json.forFunction(change.page(), change.record())
+              : runner.json.forKinesis(change.page(), change.record(), precision);
       if (runner.filter.matches(json)) {
         events.add(new Event(change, json));
       }
@@ -357,8 +360,10 @@ final class ShardWorker implements Runnable {
   private void deliver(List<Event> lane, CompletableFuture<Void> end) {
     try {
       if (runner.trigger.isDestination()) {
- new KinesisSender(context, runner.trigger, this, runner.calls).deliver(lane);
- } else { new Invoker(context, runner.trigger, this, runner.calls).deliver(lane); }
+        new KinesisSender(context, runner.trigger, this, runner.calls).deliver(lane);
+      } else {
+        new Invoker(context, runner.trigger, this, runner.calls).deliver(lane);
+      }
     } catch (InterruptedException _) {
       stop();
       Thread.currentThread().interrupt();

@@ -1,7 +1,7 @@
 package dev.evenkeel.control.trigger;
 
-import dev.evenkeel.platform.environment.ServiceTransport;
 import dev.evenkeel.platform.environment.FunctionTransport;
+import dev.evenkeel.platform.environment.ServiceTransport;
 import java.time.Duration;
 
 /// The settings of triggers.
@@ -12,7 +12,18 @@ import java.time.Duration;
 /// @param kinesis has the data streams of Kinesis destinations
 /// @param queues has the queues for reports of discarded batches
 public record TriggerOptions(
-    FunctionTransport functions, Duration timeout, int concurrency, String fingerprint, ServiceTransport kinesis, ServiceTransport queues) {
+    FunctionTransport functions,
+    Duration timeout,
+    int concurrency,
+    String fingerprint,
+    ServiceTransport kinesis,
+    ServiceTransport queues) {
   public static final TriggerOptions NONE =
-      new TriggerOptions(FunctionTransport.NONE, Duration.ofMinutes(1), 1, "", ServiceTransport.NONE, ServiceTransport.NONE);
+      new TriggerOptions(
+          FunctionTransport.NONE,
+          Duration.ofMinutes(1),
+          1,
+          "",
+          ServiceTransport.NONE,
+          ServiceTransport.NONE);
 }

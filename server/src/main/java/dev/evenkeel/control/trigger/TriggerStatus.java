@@ -1,11 +1,11 @@
 package dev.evenkeel.control.trigger;
 
-import java.time.Instant;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.platform.environment.FunctionTransport;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -109,18 +109,32 @@ public record TriggerStatus(
     if (lagMillis > LAG_MAX.plusSeconds(trigger.delivery().windowSeconds()).toMillis()) {
       return symptom(
           "lags by " + TimeUnit.MILLISECONDS.toMinutes(lagMillis) + " minutes",
-          isFailing ? error : (trigger.isDestination() ? "delivery" : "the function") + " is slower than the writes");
+          isFailing
+              ? error
+              : (trigger.isDestination() ? "delivery" : "the function")
+                  + " is slower than the writes");
     }
     return lostMillis > 0 && now - lostMillis < LOSS_SHOWN.toMillis()
-        ? symptom("has missed records", trigger.isDestination() ? losses() : "they were not delivered within the stream's 24 hours") : Optional.empty(); }
+        ? symptom(
+            "has missed records",
+            trigger.isDestination()
+                ? losses()
+                : "they were not delivered within the stream's 24 hours")
+        : Optional.empty();
+  }
 
   /// Describes what a Kinesis destination has lost. Returns an empty string if that is nothing.
   String losses() {
     if (lostMillis == 0) {
       return "";
     }
-    return "Changes were lost, most recently at " + Instant.ofEpochSecond(lostMillis / 1_000)
-        + (discarded == 0 ? ": they expired before their delivery" : ": " + discarded + " did not fit into a record, and any others expired before their delivery");
+    return "Changes were lost, most recently at "
+        + Instant.ofEpochSecond(lostMillis / 1_000)
+        + (discarded == 0
+            ? ": they expired before their delivery"
+            : ": "
+                + discarded
+                + " did not fit into a record, and any others expired before their delivery");
   }
 
   private Optional<Symptom> symptom(String what, String cause) {
@@ -128,7 +142,11 @@ public record TriggerStatus(
         new Symptom(
             AlarmKind.TRIGGER_STALLED,
             trigger.isDestination() ? "destination " + trigger.uuid() : trigger.name(),
-            (trigger.isDestination() ? trigger.name() : "the trigger from table " + trigger.table() + " to " + trigger.function()) + " " + what,
+            (trigger.isDestination()
+                    ? trigger.name()
+                    : "the trigger from table " + trigger.table() + " to " + trigger.function())
+                + " "
+                + what,
             cause));
   }
 }

@@ -1,7 +1,5 @@
 package dev.evenkeel.control.trigger;
 
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.catalogue.TriggerStore;
@@ -30,6 +28,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The triggers of a region, as one process runs and reports them. Thread-safe.
@@ -50,7 +50,7 @@ public final class Triggers implements AutoCloseable {
   private final TriggerContext context;
   private final TriggerStore store;
   private final CopyGuard guard;
- private final Destinations destinations;
+  private final Destinations destinations;
   private final BackgroundTask delivery = BackgroundTask.onDemand("triggers", this::updateRunners);
   private final BackgroundTask upkeep = BackgroundTask.onDemand("trigger-upkeep", this::maintain);
   private final AtomicBoolean isStarted = new AtomicBoolean();
@@ -78,7 +78,7 @@ public final class Triggers implements AutoCloseable {
     return destinations;
   }
 
-public TriggerContext context() {
+  public TriggerContext context() {
     return context;
   }
 
@@ -100,7 +100,7 @@ public TriggerContext context() {
         () -> {
           if (!table.isEmpty() && isStarted.compareAndSet(false, true)) {
             startTasks(runner);
- destinations.start(runner, transitionTime);
+            destinations.start(runner, transitionTime);
           }
         };
     context.telemetry().collect("triggers", this::metrics);
@@ -132,7 +132,9 @@ public TriggerContext context() {
   /// Makes this process notice a change of the triggers now. Does not block.
   public void wake() {
     delivery.wake();
-    upkeep.wake(); destinations.wake(); }
+    upkeep.wake();
+    destinations.wake();
+  }
 
   /// Must be called before a trigger is stored or enabled. Blocks.
   public void prepare() {
@@ -292,7 +294,9 @@ public TriggerContext context() {
   /// Returns the symptoms as of a few seconds ago. Does not block.
   public List<Symptom> symptoms() {
     isStatusWanted.set(true);
-    return Stream.concat(statuses.stream().flatMap(status -> status.symptom(context.nowMillis()).stream()), destinations.symptoms().stream())
+    return Stream.concat(
+            statuses.stream().flatMap(status -> status.symptom(context.nowMillis()).stream()),
+            destinations.symptoms().stream())
         .limit(SYMPTOMS_MAX)
         .toList();
   }
@@ -337,14 +341,17 @@ public TriggerContext context() {
   }
 
   private void onCopy(boolean isRecovered) {
-    String reason = isRecovered ? "The cluster was recovered from the loss of a quorum" : "The cluster runs on copied data directories";
+    String reason =
+        isRecovered
+            ? "The cluster was recovered from the loss of a quorum"
+            : "The cluster runs on copied data directories";
     store.mappings().forEach(trigger -> disable(trigger.uuid(), isRecovered, reason));
     destinations.disableAll(reason);
   }
 
   /// A recovery may have cut a partition's log below a checkpoint, so the trigger begins again.
   private void disable(String uuid, boolean isRecovered, String reason) {
-store.change(
+    store.change(
         uuid,
         trigger -> {
           Trigger next = isRecovered ? trigger.rewound(trigger.streamArn()) : trigger;

@@ -104,13 +104,19 @@ public final class SchemaCodec {
   public static byte[] encode(PartitionSchema schema) {
     @Nullable Replication replication = schema.replication();
     @Nullable StreamSettings capture = schema.capture();
- boolean isDivided = capture != null || replication != null || schema.globalIndexes().stream()
+    boolean isDivided =
+        capture != null
+            || replication != null
+            || schema.globalIndexes().stream()
                 .anyMatch(index -> index.partitioning().initialCount() > 1);
     WireWriter out =
         new WireWriter(BYTES_TYPICAL)
-            .int8(capture != null ? PARTITION_VERSION_CAPTURED : replication != null
-                    ? PARTITION_VERSION_GLOBAL
-                    : isDivided ? PARTITION_VERSION_DIVIDED : PARTITION_VERSION);
+            .int8(
+                capture != null
+                    ? PARTITION_VERSION_CAPTURED
+                    : replication != null
+                        ? PARTITION_VERSION_GLOBAL
+                        : isDivided ? PARTITION_VERSION_DIVIDED : PARTITION_VERSION);
     out.int64(schema.generation()).varint(schema.globalIndexes().size());
     for (GlobalIndex index : schema.globalIndexes()) {
       write(index, out);
@@ -128,11 +134,16 @@ public final class SchemaCodec {
     if (expiry != null) {
       out.text(expiry);
     }
-    if (capture != null) { out.bool(replication != null); }
- if (replication != null) {
+    if (capture != null) {
+      out.bool(replication != null);
+    }
+    if (replication != null) {
       out.int64(replication.id()).varint(replication.self()).int64(replication.membership());
-      out.list(replication.peers(), out::varint).oneOf(MODES, replication.mode()); }
- if (capture != null) { write(capture, out); }
+      out.list(replication.peers(), out::varint).oneOf(MODES, replication.mode());
+    }
+    if (capture != null) {
+      write(capture, out);
+    }
     return out.finish();
   }
 
@@ -199,7 +210,7 @@ public final class SchemaCodec {
     int version = in.int8();
     boolean isGlobal = version == PARTITION_VERSION_GLOBAL;
     boolean isCaptured = version == PARTITION_VERSION_CAPTURED;
- boolean isDivided = isGlobal || isCaptured || version == PARTITION_VERSION_DIVIDED;
+    boolean isDivided = isGlobal || isCaptured || version == PARTITION_VERSION_DIVIDED;
     if (version != PARTITION_VERSION && !isDivided) {
       throw in.malformed("unknown partition schema format version " + version);
     }
@@ -212,7 +223,7 @@ public final class SchemaCodec {
     StreamSettings stream = in.bool() ? stream(in) : null;
     String expiry = in.bool() ? in.text() : null;
     Replication replication = isGlobal || (isCaptured && in.bool()) ? replication(in) : null;
- StreamSettings capture = isCaptured ? stream(in) : null;
+    StreamSettings capture = isCaptured ? stream(in) : null;
     in.end();
     return new PartitionSchema(generation, indexes, stream, expiry, replication, capture);
   }

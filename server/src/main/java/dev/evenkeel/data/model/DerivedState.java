@@ -33,7 +33,12 @@ public record DerivedState(
   /// Returns the schema to send to the table's partitions. It omits indexes that are being deleted.
   public PartitionSchema schema() {
     return new PartitionSchema(
-        generation, maintained(), streams.current(), expiryAttribute(), replication(global), streams.capture());
+        generation,
+        maintained(),
+        streams.current(),
+        expiryAttribute(),
+        replication(global),
+        streams.capture());
   }
 
   private static @Nullable Replication replication(@Nullable GlobalTable global) {

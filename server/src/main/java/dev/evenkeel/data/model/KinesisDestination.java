@@ -16,12 +16,27 @@ package dev.evenkeel.data.model;
 /// @param problem why the enabling has failed or changes were not delivered; otherwise empty
 /// @param changedMillis when the status last changed, in epoch milliseconds
 public record KinesisDestination(
-    String streamArn, String label, Status status, Precision precision, String problem, long changedMillis) {
+    String streamArn,
+    String label,
+    Status status,
+    Precision precision,
+    String problem,
+    long changedMillis) {
   /// The API and the catalogue use `name()`.
-  public enum Status { ENABLING, ACTIVE, UPDATING, DISABLING, DISABLED, ENABLE_FAILED }
+  public enum Status {
+    ENABLING,
+    ACTIVE,
+    UPDATING,
+    DISABLING,
+    DISABLED,
+    ENABLE_FAILED
+  }
 
   /// The unit of a record's `ApproximateCreationDateTime`. The API and the catalogue use `name()`.
-  public enum Precision { MILLISECOND, MICROSECOND }
+  public enum Precision {
+    MILLISECOND,
+    MICROSECOND
+  }
 
   public StreamSettings hiddenStream() {
     return new StreamSettings(label, StreamSettings.View.NEW_AND_OLD_IMAGES);

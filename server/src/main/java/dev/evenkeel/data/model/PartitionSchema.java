@@ -18,7 +18,8 @@ public record PartitionSchema(
     List<GlobalIndex> globalIndexes,
     @Nullable StreamSettings stream,
     @Nullable String expiryAttribute,
-    @Nullable Replication replication, @Nullable StreamSettings capture) {
+    @Nullable Replication replication,
+    @Nullable StreamSettings capture) {
   /// No indexes, stream or TTL.
   public static final PartitionSchema NONE = new PartitionSchema(0, List.of(), null, null);
 

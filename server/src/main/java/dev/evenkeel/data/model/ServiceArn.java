@@ -1,8 +1,9 @@
 package dev.evenkeel.data.model;
 
-import java.util.regex.Pattern;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+
 /// The parts of the ARN of a Kinesis data stream or an SQS queue that select it. The account does
 /// not count, because the operator's credentials determine it.
 public record ServiceArn(String region, String name) {

@@ -17,7 +17,8 @@ public record StreamSettings(String label, View view) {
     NEW_AND_OLD_IMAGES
   }
 
-
   /// Whether clients must not see the stream.
-  public boolean isHidden() { return label.endsWith(HIDDEN); }
+  public boolean isHidden() {
+    return label.endsWith(HIDDEN);
+  }
 }

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 /// @param metadata the tags and policies of the streams that have any, by label
 /// @param destinations the Kinesis destinations, oldest first. All but the last have ended.
 public record TableStreams(
-    @Nullable StreamSettings current, List<Ended> ended, Map<String, ResourceMetadata> metadata, List<KinesisDestination> destinations) {
+    @Nullable StreamSettings current,
+    List<Ended> ended,
+    Map<String, ResourceMetadata> metadata,
+    List<KinesisDestination> destinations) {
   public static final TableStreams NONE = new TableStreams(null, List.of());
 
   /// How long a stream record remains readable by default, and how long a disabled stream is
@@ -42,7 +45,8 @@ public record TableStreams(
   public record Ended(StreamSettings settings, long endedMillis) {}
 
   public TableStreams {
-    ended = List.copyOf(ended); destinations = List.copyOf(destinations);
+    ended = List.copyOf(ended);
+    destinations = List.copyOf(destinations);
     metadata = Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
   }
 
@@ -78,11 +82,16 @@ public record TableStreams(
     remaining.keySet().retainAll(kept.stream().map(former -> former.settings.label()).toList());
     return new TableStreams(
         view == null ? null : new StreamSettings(LABEL.format(Instant.ofEpochMilli(created)), view),
-        kept, remaining, destinations); }
+        kept,
+        remaining,
+        destinations);
+  }
 
   /// Returns the destination that has not ended, or null.
   public @Nullable KinesisDestination destination() {
-    return destinations.isEmpty() || destinations.getLast().hasEnded() ? null : destinations.getLast();
+    return destinations.isEmpty() || destinations.getLast().hasEnded()
+        ? null
+        : destinations.getLast();
   }
 
   /// Returns the hidden stream that takes new changes for a destination, or null.
@@ -94,7 +103,8 @@ public record TableStreams(
   /// Returns the label for the hidden stream of a new destination.
   public String nextHiddenLabel(long nowMillis) {
     long after = destinations.isEmpty() ? 0 : createdMillis(destinations.getLast().label());
-    return LABEL.format(Instant.ofEpochMilli(Math.max(nowMillis, after + 1))) + StreamSettings.HIDDEN;
+    return LABEL.format(Instant.ofEpochMilli(Math.max(nowMillis, after + 1)))
+        + StreamSettings.HIDDEN;
   }
 
   /// Makes a destination the last, in place of any for the same data stream.
@@ -102,20 +112,27 @@ public record TableStreams(
     List<KinesisDestination> all = new ArrayList<>(destinations);
     all.removeIf(each -> each.streamArn().equals(next.streamArn()));
     all.add(next);
-    return new TableStreams(current, ended, metadata, all.subList(Math.max(0, all.size() - DESTINATIONS_MAX), all.size()));
+    return new TableStreams(
+        current,
+        ended,
+        metadata,
+        all.subList(Math.max(0, all.size() - DESTINATIONS_MAX), all.size()));
   }
 
   /// Like [#all(long, Duration)], followed by a hidden stream that may have undelivered records.
   public List<StreamSettings> retained(long nowMillis, Duration retention) {
     List<StreamSettings> all = new ArrayList<>(all(nowMillis, retention));
     @Nullable KinesisDestination destination = destination();
-    if (destination != null && (destination.captures() || destination.changedMillis() >= nowMillis - retention.toMillis())) {
+    if (destination != null
+        && (destination.captures()
+            || destination.changedMillis() >= nowMillis - retention.toMillis())) {
       all.add(destination.hiddenStream());
     }
     return all;
   }
 
-  /// Returns when the newest stream began, hidden or not, in epoch milliseconds; 0 if there is none.
+  /// Returns when the newest stream began, hidden or not, in epoch milliseconds; 0 if there is
+  /// none.
   public long latestStartMillis() {
     @Nullable StreamSettings latest = latest();
     return Math.max(
@@ -145,7 +162,9 @@ public record TableStreams(
 
   /// Returns the creation time encoded in a stream label, in epoch milliseconds.
   public static long createdMillis(String label) {
-    return LocalDateTime.parse(label.replace(StreamSettings.HIDDEN, "")).toInstant(ZoneOffset.UTC).toEpochMilli();
+    return LocalDateTime.parse(label.replace(StreamSettings.HIDDEN, ""))
+        .toInstant(ZoneOffset.UTC)
+        .toEpochMilli();
   }
 
   private List<Ended> readable(long nowMillis, Duration retention) {

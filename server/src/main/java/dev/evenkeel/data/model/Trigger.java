@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// An event source mapping: it delivers the records of a stream to a function. A [KinesisDestination] also has a trigger, which clients do not see.
+/// An event source mapping: it delivers the records of a stream to a function. A
+/// [KinesisDestination] also has a trigger, which clients do not see.
 ///
-/// @param function the function's name, with its qualifier if it has one; or the ARN of the Kinesis data stream
+/// @param function the function's name, with its qualifier if it has one; or the ARN of the Kinesis
+///   data stream
 /// @param startsAtLatest whether the starting position is `LATEST` instead of `TRIM_HORIZON`
 /// @param reason why the state last changed
 /// @param modifiedMillis the time of that change or of the last update, in epoch milliseconds
@@ -48,7 +50,9 @@ public record Trigger(
       boolean bisects,
       boolean reportsItemFailures,
       List<String> filters,
-      @Nullable String failureBucket, @Nullable String failureQueue, KinesisDestination.@Nullable Precision precision) {
+      @Nullable String failureBucket,
+      @Nullable String failureQueue,
+      KinesisDestination.@Nullable Precision precision) {
     public static final Delivery DEFAULT =
         new Delivery(100, 0, 1, -1, -1, false, false, List.of(), null, null, null);
 
@@ -56,7 +60,8 @@ public record Trigger(
     private static final int KINESIS_BATCH = 500;
 
     public static Delivery toKinesis(KinesisDestination.Precision precision) {
-      return new Delivery(KINESIS_BATCH, 0, 1, -1, -1, false, false, List.of(), null, null, precision);
+      return new Delivery(
+          KINESIS_BATCH, 0, 1, -1, -1, false, false, List.of(), null, null, precision);
     }
 
     /// Returns the ARN of the bucket or queue for discarded batches, or null.

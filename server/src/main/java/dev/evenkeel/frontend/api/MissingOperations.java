@@ -38,8 +38,7 @@ public final class MissingOperations {
       case "CreateGlobalTable" -> legacyVersion();
       case "UpdateGlobalTable" -> ofLegacyUpdate(body, "Global table not found: ");
       case "UpdateGlobalTableSettings" -> ofLegacyUpdate(body, "");
-      case 
-          "StartBulkOperation",
+      case "StartBulkOperation",
           "StartBulkPutItems",
           "DescribeBulkOperation",
           "ListBulkOperations",

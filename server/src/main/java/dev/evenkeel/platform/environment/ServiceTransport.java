@@ -2,14 +2,20 @@ package dev.evenkeel.platform.environment;
 
 import java.io.IOException;
 import java.util.Set;
+
 /// Calls a service with one of AWS's JSON protocols, at the endpoint and with the credentials that
 /// the operator has configured. Thread-safe.
 public interface ServiceTransport {
   /// Allows nothing.
-  ServiceTransport NONE = new ServiceTransport() {
-        @Override public Set<String> names() { return Set.of(); }
+  ServiceTransport NONE =
+      new ServiceTransport() {
+        @Override
+        public Set<String> names() {
+          return Set.of();
+        }
 
-        @Override public Reply call(String region, String operation, byte[] body) throws IOException {
+        @Override
+        public Reply call(String region, String operation, byte[] body) throws IOException {
           throw new IOException("the service is not configured");
         }
       };

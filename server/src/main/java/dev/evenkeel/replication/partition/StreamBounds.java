@@ -134,7 +134,10 @@ public final class StreamBounds {
 
   /// Returns the public stream that has not ended in the partition, or null. Blocks on disk I/O.
   public static @Nullable StreamSpan enabled(long group, ItemStore store) throws IOException {
-    return all(group, store).stream().filter(span -> span.end() == null && !span.settings().isHidden()).findFirst().orElse(null);
+    return all(group, store).stream()
+        .filter(span -> span.end() == null && !span.settings().isHidden())
+        .findFirst()
+        .orElse(null);
   }
 
   /// Returns all streams of the partition, ordered by label. Blocks on disk I/O.

@@ -337,7 +337,7 @@ public final class WriteEvaluator {
     mutations.add(new Command.Mutation.Put(key, SchemaCodec.encode(next)));
     StreamBounds.change(
         group(), schema.stream(), next.stream(), allows.test(Feature.SHARD_ROLLOVER), mutations);
- StreamBounds.change(group(), schema.capture(), next.capture(), false, mutations);
+    StreamBounds.change(group(), schema.capture(), next.capture(), false, mutations);
     if (!Objects.equals(schema.expiryAttribute(), next.expiryAttribute())) {
       ExpiryBackfill.begin(partition, next.expiryAttribute() != null, mutations);
     }

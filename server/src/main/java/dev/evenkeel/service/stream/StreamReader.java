@@ -177,10 +177,13 @@ public final class StreamReader {
   /// table.
   private boolean isPublic(TableStream stream) {
     Table table = stream.table();
-    return !stream.settings().isHidden() && (catalogue.owner(table.id()) != null || table.derivedState().streams().metadata(stream.settings().label()).policy() == null);
+    return !stream.settings().isHidden()
+        && (catalogue.owner(table.id()) != null
+            || table.derivedState().streams().metadata(stream.settings().label()).policy() == null);
   }
 
-  /// Like [#find(String)], for a reader that was authorized while the table existed. It also finds the hidden stream of a Kinesis destination.
+  /// Like [#find(String)], for a reader that was authorized while the table existed. It also finds
+  /// the hidden stream of a Kinesis destination.
   public @Nullable TableStream findRetained(String arn) {
     StreamCursor cursor = StreamCursor.of(arn);
     TableStream found = find(arn, catalogue.find(cursor.table()));
@@ -442,7 +445,10 @@ public final class StreamReader {
   /// Returns a record's globally unique ID.
   public UUID eventUuid(Records page, ChangeRecord record) {
     ClusterVersion.State version = catalogue.version();
-    String global = page.stream.table().identity().uuid() + page.stream.settings().label() + localEventId(page, record);
+    String global =
+        page.stream.table().identity().uuid()
+            + page.stream.settings().label()
+            + localEventId(page, record);
     global += details(version, record);
     return UUID.nameUUIDFromBytes(global.getBytes(UTF_8));
   }
@@ -453,7 +459,7 @@ public final class StreamReader {
     return HexFormat.of().formatHex(bytes.array());
   }
 
-/// Tells apart the changes that copies of a partition have at the same position. Their commit
+  /// Tells apart the changes that copies of a partition have at the same position. Their commit
   /// times can be equal too, if a clock was ahead when the copy was made.
   private static String details(ClusterVersion.State version, ChangeRecord record) {
     if (!version.hasDatedEventId(commitMillis(record))) {

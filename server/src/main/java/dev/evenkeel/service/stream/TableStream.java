@@ -44,7 +44,7 @@ public record TableStream(Table table, StreamSettings settings) {
 
   public Status status() {
     TableStreams streams = table.derivedState().streams();
- boolean on = settings.equals(streams.current()) || settings.equals(streams.capture());
+    boolean on = settings.equals(streams.current()) || settings.equals(streams.capture());
     if (table.derivedState().isConfigured()) {
       return on ? Status.ENABLED : Status.DISABLED;
     }

@@ -1,14 +1,10 @@
 package dev.evenkeel.tools.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.environment.FunctionTransport;
 import dev.evenkeel.tools.gameday.Result;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -24,15 +20,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /// Calls functions over HTTP or HTTPS. A URL whose path ends in `/invocations` follows Lambda's
 /// Invoke API, and any other is a webhook.
 public final class HttpFunctions implements FunctionTransport, AutoCloseable {
-  
 
   /// Lambda's limit, which is enough to list 10,000 failed records.
   private static final int RESPONSE_BYTES_MAX = 6 << 20;
@@ -53,7 +45,7 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
   private final Duration timeout;
   private final SharedHttpClient client;
 
-/// @param urls by function name; a user name and password are sent by basic authentication
+  /// @param urls by function name; a user name and password are sent by basic authentication
   public HttpFunctions(Map<String, URI> urls, Duration timeout, Trust trust) {
     this.urls = new TreeMap<>(urls);
     this.timeout = timeout;
@@ -72,14 +64,15 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
     AtomicBoolean wasSent = new AtomicBoolean();
     CompletableFuture<HttpResponse<String>> pending =
         client.send(request(url, event, wasSent), RESPONSE_BYTES_MAX);
-try {
+    try {
       return result(url, host, pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException _) {
       return wasSent.get()
           ? Failed.inFunction(0, "timed out after " + timeout.toSeconds() + " s")
           : new Unavailable("cannot reach " + host + " (the connection timed out)");
     } catch (ExecutionException e) {
-      return new Unavailable("cannot reach " + host + " (" + SharedHttpClient.reason(e.getCause()) + ")");
+      return new Unavailable(
+          "cannot reach " + host + " (" + SharedHttpClient.reason(e.getCause()) + ")");
     } finally {
       pending.cancel(true);
     }
@@ -145,5 +138,8 @@ try {
     }
   }
 
-  @Override public void close() { client.close(); }
+  @Override
+  public void close() {
+    client.close();
+  }
 }

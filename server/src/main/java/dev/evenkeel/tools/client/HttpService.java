@@ -1,21 +1,19 @@
 package dev.evenkeel.tools.client;
 
-import java.net.URI;
-
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.ExecutionException;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
-import java.io.IOException;
 import dev.evenkeel.frontend.api.Reply;
-import java.util.Set;
 import dev.evenkeel.platform.environment.ServiceTransport;
-import java.net.http.HttpClient;
+import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Calls a service that is compatible with Kinesis or SQS, with signed requests.
 public final class HttpService implements ServiceTransport, AutoCloseable {
@@ -41,7 +39,8 @@ public final class HttpService implements ServiceTransport, AutoCloseable {
     @Nullable Credentials get() throws IOException;
   }
 
-  public HttpService(Signer.Service service, Set<String> names, URI endpoint, Keys keys, Trust trust) {
+  public HttpService(
+      Signer.Service service, Set<String> names, URI endpoint, Keys keys, Trust trust) {
     this.service = service;
     this.names = names;
     this.target = new Target(endpoint, FALLBACK_REGION, null, trust);
@@ -55,29 +54,40 @@ public final class HttpService implements ServiceTransport, AutoCloseable {
   }
 
   @Override
-  public Reply call(String region, String operation, byte[] body) throws IOException, InterruptedException {
-    CompletableFuture<HttpResponse<String>> pending = client.send(request(region, service.targetPrefix() + operation, body), RESPONSE_BYTES_MAX);
+  public Reply call(String region, String operation, byte[] body)
+      throws IOException, InterruptedException {
+    CompletableFuture<HttpResponse<String>> pending =
+        client.send(request(region, service.targetPrefix() + operation, body), RESPONSE_BYTES_MAX);
     try {
       HttpResponse<String> response = pending.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       return new Reply(response.statusCode(), response.body());
     } catch (TimeoutException e) {
-      throw new IOException(target.host() + " did not respond within " + TIMEOUT.toSeconds() + " s", e);
+      throw new IOException(
+          target.host() + " did not respond within " + TIMEOUT.toSeconds() + " s", e);
     } catch (ExecutionException e) {
-      throw new IOException("cannot reach " + target.host() + " (" + SharedHttpClient.reason(e.getCause()) + ")", e);
+      throw new IOException(
+          "cannot reach " + target.host() + " (" + SharedHttpClient.reason(e.getCause()) + ")", e);
     } finally {
       pending.cancel(true);
     }
   }
 
   private HttpRequest request(String region, String operation, byte[] body) throws IOException {
-    Signer signer = new Signer(service, keys.get(), AWS_REGION.matcher(region).matches() ? region : target.region(), target.host(), target.time());
+    Signer signer =
+        new Signer(
+            service,
+            keys.get(),
+            AWS_REGION.matcher(region).matches() ? region : target.region(),
+            target.host(),
+            target.time());
     Signer.Signed signed = signer.sign(operation, body);
-    HttpRequest.Builder request = HttpRequest.newBuilder(target.endpoint())
-        .header("Content-Type", service.contentType())
-        .header("X-Amz-Target", operation)
-        .header("X-Amz-Date", signed.stamp())
-        .header("Authorization", signed.authorization())
-        .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(target.endpoint())
+            .header("Content-Type", service.contentType())
+            .header("X-Amz-Target", operation)
+            .header("X-Amz-Date", signed.stamp())
+            .header("Authorization", signed.authorization())
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     @Nullable String token = signer.sessionToken();
     return (token == null ? request : request.header("X-Amz-Security-Token", token)).build();
   }

@@ -3,15 +3,15 @@ package dev.evenkeel.tools.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.ConnectException;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import javax.net.ssl.SSLException;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.locks.ReentrantLock;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /// An HTTP client that is created on first use, because it starts a thread. It uses no proxy, and
 /// follows no redirect. Thread-safe.
@@ -30,11 +30,15 @@ final class SharedHttpClient implements AutoCloseable {
 
   /// @param bytesMax the limit of the response's body
   CompletableFuture<HttpResponse<String>> send(HttpRequest request, int bytesMax) {
-    return client().sendAsync(request, HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(UTF_8), bytesMax));
+    return client()
+        .sendAsync(
+            request,
+            HttpResponse.BodyHandlers.limiting(
+                HttpResponse.BodyHandlers.ofString(UTF_8), bytesMax));
   }
 
   /// Describes why a request has failed.
-static String reason(@Nullable Throwable failure) {
+  static String reason(@Nullable Throwable failure) {
     return switch (failure) {
       case SSLException tls -> Trust.reason(tls);
       case ConnectException _ -> "the connection was refused, or the host is unknown";

@@ -35,7 +35,7 @@ public final class Signer {
 
   private final @Nullable Credentials credentials;
   private final Service service;
- private final String region;
+  private final String region;
   private final String host;
   private final InstantSource clock;
   private final MessageDigest sha256;
@@ -49,17 +49,25 @@ public final class Signer {
   /// @param name the service's name in a signature
   /// @param targetPrefix what precedes an operation's name in `X-Amz-Target`
   public record Service(String name, String contentType, String targetPrefix) {
-    public static final Service KINESIS = new Service("kinesis", "application/x-amz-json-1.1", "Kinesis_20131202.");
+    public static final Service KINESIS =
+        new Service("kinesis", "application/x-amz-json-1.1", "Kinesis_20131202.");
     public static final Service SQS = new Service("sqs", CONTENT_TYPE, "AmazonSQS.");
-    private static final Service DYNAMODB = new Service("dynamodb", CONTENT_TYPE, "DynamoDB_20120810.");
+    private static final Service DYNAMODB =
+        new Service("dynamodb", CONTENT_TYPE, "DynamoDB_20120810.");
   }
 
   /// Creates a signer for DynamoDB.
-  public Signer(@Nullable Credentials credentials, String region, String host, InstantSource clock) {
+  public Signer(
+      @Nullable Credentials credentials, String region, String host, InstantSource clock) {
     this(Service.DYNAMODB, credentials, region, host, clock);
   }
 
-  Signer(Service service, @Nullable Credentials credentials, String region, String host, InstantSource clock) {
+  Signer(
+      Service service,
+      @Nullable Credentials credentials,
+      String region,
+      String host,
+      InstantSource clock) {
     this.service = service;
     this.credentials = credentials;
     this.region = region;
@@ -127,7 +135,9 @@ public final class Signer {
         + day
         + '/'
         + region
-        + '/' + service.name + "/aws4_request, SignedHeaders="
+        + '/'
+        + service.name
+        + "/aws4_request, SignedHeaders="
         + signedHeaders()
         + ", Signature=";
   }

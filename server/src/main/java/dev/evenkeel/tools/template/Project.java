@@ -38,7 +38,7 @@ public final class Project {
   private final Map<String, Table> tables = new LinkedHashMap<>();
   private final List<Items> items = new ArrayList<>();
   private final List<Trigger> triggers = new ArrayList<>();
- private final List<Destination> destinations = new ArrayList<>();
+  private final List<Destination> destinations = new ArrayList<>();
   private final Set<String> unusedValues;
 
   /// @param values of parameters and variables, and the names of resources by logical ID
@@ -64,9 +64,9 @@ public final class Project {
   public record Items(Path file, String table, @Nullable List<AttributeValue> inline) {}
 
   /// @param specification the members of `KinesisStreamSpecification`
- public record Destination(Path file, String table, Map<String, AttributeValue> specification) {}
+  public record Destination(Path file, String table, Map<String, AttributeValue> specification) {}
 
- /// @param options members of CreateEventSourceMapping
+  /// @param options members of CreateEventSourceMapping
   public record Trigger(
       Path file, String table, String function, Map<String, AttributeValue> options) {}
 
@@ -147,9 +147,11 @@ public final class Project {
     return triggers;
   }
 
-  public List<Destination> destinations() { return destinations; }
+  public List<Destination> destinations() {
+    return destinations;
+  }
 
- public Set<String> unusedValues() {
+  public Set<String> unusedValues() {
     return unusedValues;
   }
 
@@ -178,9 +180,11 @@ public final class Project {
     items.add(more);
   }
 
-  void addDestination(Destination destination) { destinations.add(destination); }
+  void addDestination(Destination destination) {
+    destinations.add(destination);
+  }
 
- void addTrigger(Trigger trigger) {
+  void addTrigger(Trigger trigger) {
     triggers.add(trigger);
   }
 

@@ -32,8 +32,8 @@ final class Template {
   private static final String SIMPLE_TABLE = "AWS::Serverless::SimpleTable";
   private static final String GLOBAL_TABLE = "AWS::DynamoDB::GlobalTable";
   private static final String KINESIS = "KinesisStreamSpecification";
- private static final String ON_FAILURE = "DestinationConfig";
- private static final List<String> STACKS =
+  private static final String ON_FAILURE = "DestinationConfig";
+  private static final List<String> STACKS =
       List.of("AWS::CloudFormation::Stack", "AWS::Serverless::Application");
   private static final Pattern STREAM_ARN = Pattern.compile("arn:[^/]*:table/([^/]+)/stream/.*");
 
@@ -128,7 +128,9 @@ final class Template {
           only(
               members(at(resource, "Properties", "Replicas", "0")),
               "DeletionProtectionEnabled",
-              "TableClass", KINESIS, "Tags"));
+              "TableClass",
+              KINESIS,
+              "Tags"));
       // Its capacity would depend on auto scaling, and is reported as left out.
       rest.put("BillingMode", new S("PAY_PER_REQUEST"));
     }
@@ -143,8 +145,8 @@ final class Template {
     rest.remove("TableName");
     request.put("TableName", new S(intrinsics.nameOf(id)));
     takeOptional(rest, "Tags", request);
- Map<String, AttributeValue> kinesis = new HashMap<>();
- takeOptional(rest, KINESIS, kinesis);
+    Map<String, AttributeValue> kinesis = new HashMap<>();
+    takeOptional(rest, KINESIS, kinesis);
     if (type.equals(SIMPLE_TABLE)) {
       expandSimpleTable(request);
     }

@@ -1,6 +1,5 @@
 package dev.evenkeel.tools.transfer;
 
-import java.util.function.Consumer;
 import static dev.evenkeel.tools.client.Responses.isTrue;
 import static dev.evenkeel.tools.client.Responses.members;
 import static dev.evenkeel.tools.client.Responses.text;
@@ -20,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 
 /// Creates the tables, items and triggers of `--init`.
 public final class InitialTables {
@@ -70,13 +70,17 @@ public final class InitialTables {
       throw new IllegalStateException(e.getCause());
     }
     for (Project.Trigger trigger : project.triggers()) {
-      create(trigger, server, options); }
+      create(trigger, server, options);
+    }
     for (Project.Destination destination : project.destinations()) {
       enable(destination, server, options);
-    } }
+    }
+  }
 
   /// A project must also start without its data stream, so a failed enabling is only a warning.
-  private static void enable(Project.Destination destination, Server server, Project.Options options) throws InterruptedException {
+  private static void enable(
+      Project.Destination destination, Server server, Project.Options options)
+      throws InterruptedException {
     String name = "the Kinesis destination of table " + destination.table();
     DestinationSetup setup = new DestinationSetup(destination.table(), destination.specification());
     try {
@@ -96,7 +100,9 @@ public final class InitialTables {
   }
 
   /// A project must also start without its queue, so a rejected failure destination is left out.
-  private static void createMapping(Map<String, AttributeValue> request, Server server, Consumer<String> warnings) throws ClientException, InterruptedException {
+  private static void createMapping(
+      Map<String, AttributeValue> request, Server server, Consumer<String> warnings)
+      throws ClientException, InterruptedException {
     try {
       server.call("Lambda.CreateEventSourceMapping", M.of(request));
     } catch (ClientException e) {
@@ -127,7 +133,14 @@ public final class InitialTables {
       Map<String, AttributeValue> request = new HashMap<>(trigger.options());
       request.put("FunctionName", new S(trigger.function()));
       request.put("EventSourceArn", new S(text(table.get("LatestStreamArn"))));
-      createMapping(request, server, reason -> options.warnings().accept("left out the DestinationConfig of " + name + ": " + reason)); options.notes().accept("created " + name);
+      createMapping(
+          request,
+          server,
+          reason ->
+              options
+                  .warnings()
+                  .accept("left out the DestinationConfig of " + name + ": " + reason));
+      options.notes().accept("created " + name);
     } catch (ClientException e) {
       if (!e.code().equals("ResourceConflictException")) {
         throw ProjectFiles.problem(trigger.file(), name + ": " + e.reason());

@@ -54,7 +54,8 @@ public final class SavedTables {
       TableDefinition definition,
       List<AttributeValue> tags,
       List<byte[]> batches,
-      List<Map<String, AttributeValue>> triggers, @Nullable DestinationSetup destination) {}
+      List<Map<String, AttributeValue>> triggers,
+      @Nullable DestinationSetup destination) {}
 
   private final List<Table> tables = new ArrayList<>();
   private long bytes;
@@ -118,7 +119,9 @@ public final class SavedTables {
             triggers.stream()
                 .map(Responses::members)
                 .filter(each -> text(each.get("EventSourceArn")).equals(stream))
-                .map(SavedTables::trigger) .toList(), DestinationSetup.of(name, server)));
+                .map(SavedTables::trigger)
+                .toList(),
+            DestinationSetup.of(name, server)));
   }
 
   /// The function has already received the saved items, so its trigger starts after them.
@@ -235,7 +238,8 @@ public final class SavedTables {
       server.call("UpdateTimeToLive", object("TableName", name, TableDefinition.EXPIRY, expiry));
     }
     if (table.destination != null) {
-      // The data stream has already received the saved items. A failure shows in the destination's status.
+      // The data stream has already received the saved items. A failure shows in the destination's
+      // status.
       var _ = table.destination.enable(server);
     }
     // A tag can make the table throttle, so the tags follow the items.

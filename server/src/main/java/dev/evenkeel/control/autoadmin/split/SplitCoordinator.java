@@ -13,9 +13,7 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
-import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -149,7 +147,7 @@ public final class SplitCoordinator implements JobSource {
   /// regardless of the clock, so that the children's shards have parents.
   private long doneMillis(Table table) {
     long streamStart = table.derivedState().streams().latestStartMillis();
-return Math.max(clock.wallMillis(), streamStart + 1);
+    return Math.max(clock.wallMillis(), streamStart + 1);
   }
 
   /// Drops a split parent whose change records are no longer needed. Blocks. Idempotent.

@@ -50,7 +50,8 @@ public final class DeletedTableCleaner {
             .toList();
     for (int i = 0; i < newestFirst.size() && !task.isStopped(); i++) {
       Table table = newestFirst.get(i);
-      if (i >= RETAINED_MAX || table.derivedState().streams().retained(now, streamRetention).isEmpty()) {
+      if (i >= RETAINED_MAX
+          || table.derivedState().streams().retained(now, streamRetention).isEmpty()) {
         partitions.drop(table.schema().partitioning());
         deleted.remove(table);
       }

@@ -75,8 +75,7 @@ record CreateEventSourceMapping(Mappings mappings, Supplier<String> uuids)
   }
 
   private Trigger validated(Members request) {
-    Trigger.Delivery delivery =
-        DELIVERY.apply(request, Trigger.Delivery.DEFAULT, mappings);
+    Trigger.Delivery delivery = DELIVERY.apply(request, Trigger.Delivery.DEFAULT, mappings);
     String position = request.get(POSITION, "");
     if (request.has(TIMESTAMP) || position.equals("AT_TIMESTAMP")) {
       throw Mappings.unsupported("StartingPositionTimestamp");

@@ -1,9 +1,9 @@
 package dev.evenkeel.control.trigger.api;
 
-import dev.evenkeel.data.model.ServiceArn;
+import dev.evenkeel.control.trigger.EventFilter;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
-import dev.evenkeel.control.trigger.EventFilter;
+import dev.evenkeel.data.model.ServiceArn;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.JsonTree;
@@ -130,7 +130,9 @@ final class DeliveryMembers {
             ? !request.need(responseTypes).isEmpty()
             : before.reportsItemFailures(),
         request.has(criteria) ? filters(request.need(criteria)) : before.filters(),
-        isKept ? before.failureBucket() : arn.isEmpty() || isQueue ? null : bucket(arn, mappings.context().buckets()),
+        isKept
+            ? before.failureBucket()
+            : arn.isEmpty() || isQueue ? null : bucket(arn, mappings.context().buckets()),
         isKept ? before.failureQueue() : isQueue ? queue(arn, mappings) : null,
         null);
   }
@@ -161,7 +163,7 @@ final class DeliveryMembers {
   }
 
   /// Returns an empty string for no destination.
- private static String failureArn(Members given) {
+  private static String failureArn(Members given) {
     if (given.has(ON_SUCCESS) && !given.need(ON_SUCCESS).get(ARN, "").isEmpty()) {
       throw Mappings.unsupported("DestinationConfig.OnSuccess");
     }
@@ -174,24 +176,31 @@ final class DeliveryMembers {
       throw unsupportedDestination(arn);
     }
     if (!mappings.context().options().queues().names().contains(queue.name())) {
-      throw Mappings.invalid("Queue " + queue.name() + " is not allowed; add it to the server's --sqs-queues");
+      throw Mappings.invalid(
+          "Queue " + queue.name() + " is not allowed; add it to the server's --sqs-queues");
     }
     mappings.version().require(Feature.KINESIS_DESTINATIONS);
     return arn;
   }
 
   private static ApiException unsupportedDestination(String arn) {
-    return Mappings.invalid("Unsupported DestinationConfig.OnFailure.Destination " + arn + "; name a bucket, as arn:aws:s3:::NAME, or a standard queue, as arn:aws:sqs:REGION:ACCOUNT:NAME");
+    return Mappings.invalid(
+        "Unsupported DestinationConfig.OnFailure.Destination "
+            + arn
+            + "; name a bucket, as arn:aws:s3:::NAME, or a standard queue, as arn:aws:sqs:REGION:ACCOUNT:NAME");
   }
 
   private static String bucket(String arn, Bucket.Resolver buckets) {
     // AWS accepts a topic, so its message would be wrong for one.
     if (arn.matches("arn:[^:]*:(?!s3:|sns:)[^:]+:.*")) {
-      throw Mappings.invalid("The service specified by the TargetArn isn't supported as a destination.");
+      throw Mappings.invalid(
+          "The service specified by the TargetArn isn't supported as a destination.");
     }
-Matcher parts = BUCKET_ARN.matcher(arn);
-    if (!parts.matches()) { throw unsupportedDestination(arn); }
-if (buckets.find(parts.group(1)) == null) {
+    Matcher parts = BUCKET_ARN.matcher(arn);
+    if (!parts.matches()) {
+      throw unsupportedDestination(arn);
+    }
+    if (buckets.find(parts.group(1)) == null) {
       throw Mappings.invalid(
           "Bucket " + parts.group(1) + " is not allowed; add it to the server's --buckets");
     }
@@ -209,7 +218,7 @@ if (buckets.find(parts.group(1)) == null) {
         .bool("BisectBatchOnFunctionError", options.bisects())
         .strings(
             "FunctionResponseTypes", options.reportsItemFailures() ? List.of(PARTIAL) : List.of());
-    
+
     out.object("DestinationConfig").object("OnFailure");
     out.string("Destination", options.failureArn()).end().end();
     if (!options.filters().isEmpty()) {

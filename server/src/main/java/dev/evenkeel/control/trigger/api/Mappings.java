@@ -94,7 +94,7 @@ record Mappings(Triggers triggers, Authorizer authorizer, ClusterVersion version
   /// Returns a mapping on which the caller may perform an operation.
   Trigger authorized(String uuid, String operation, Caller caller) {
     @Nullable Trigger stored = triggers.store().find(uuid);
- @Nullable Trigger trigger = stored == null || stored.isDestination() ? null : stored;
+    @Nullable Trigger trigger = stored == null || stored.isDestination() ? null : stored;
     authorize(uuid, trigger, operation, caller);
     if (trigger == null) {
       throw notFound();

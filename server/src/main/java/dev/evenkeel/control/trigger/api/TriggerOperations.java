@@ -1,6 +1,5 @@
 package dev.evenkeel.control.trigger.api;
 
-import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.trigger.TriggerContext;
 import dev.evenkeel.control.trigger.TriggerStatus;
@@ -11,6 +10,7 @@ import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -24,7 +24,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,14 +67,17 @@ public final class TriggerOperations {
     this.mappings = mappings;
   }
 
-  
   public static List<Operation> of(
       Triggers triggers, Authorizer authorizer, ClusterVersion version, TableService tables) {
     Mappings mappings = new Mappings(triggers, authorizer, version);
     TriggerOperations own = new TriggerOperations(mappings);
- DestinationOperations kinesis = new DestinationOperations(triggers, version, tables);
+    DestinationOperations kinesis = new DestinationOperations(triggers, version, tables);
     return Stream.<Operation.Blocking>of(
-            kinesis.enable(), kinesis.update(), kinesis.disable(), kinesis.describe(), new CreateEventSourceMapping(mappings, tables.ids()::table),
+            kinesis.enable(),
+            kinesis.update(),
+            kinesis.disable(),
+            kinesis.describe(),
+            new CreateEventSourceMapping(mappings, tables.ids()::table),
             new UpdateEventSourceMapping(mappings),
             new ListEventSourceMappings(mappings),
             new OnMapping(

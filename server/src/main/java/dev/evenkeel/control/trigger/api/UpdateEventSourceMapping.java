@@ -41,8 +41,7 @@ record UpdateEventSourceMapping(Mappings mappings) implements LambdaOperation.On
     }
     boolean isRedirected =
         !planned.function().equals(before.function())
-            || !Objects.equals(
-                planned.delivery().failureArn(), before.delivery().failureArn());
+            || !Objects.equals(planned.delivery().failureArn(), before.delivery().failureArn());
     if (isRedirected && mappings.context().streams().find(before.streamArn()) == null) {
       // The policy of a deleted table's stream can no longer be checked.
       throw Mappings.invalid("Stream not found: " + before.streamArn());

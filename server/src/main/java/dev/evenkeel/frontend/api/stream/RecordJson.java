@@ -1,13 +1,12 @@
 package dev.evenkeel.frontend.api.stream;
 
-import dev.evenkeel.data.model.KinesisDestination;
-import java.util.concurrent.TimeUnit;
-import dev.evenkeel.data.model.Table;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.service.stream.StreamReader;
@@ -15,6 +14,7 @@ import dev.evenkeel.service.stream.TableStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Writes stream records as JSON.
@@ -45,26 +45,40 @@ public record RecordJson(StreamReader streams, Arns arns) {
   }
 
   /// Returns the data of a record in a Kinesis data stream, in UTF-8.
-  public byte[] forKinesis(StreamReader.Records read, ChangeRecord record, KinesisDestination.Precision precision) {
+  public byte[] forKinesis(
+      StreamReader.Records read, ChangeRecord record, KinesisDestination.Precision precision) {
     Table table = read.stream().table();
-    JsonOut out = JsonOut.start()
-        .string("awsRegion", arns.region())
-        .string("eventID", streams.eventUuid(read, record).toString())
-        .string("eventName", eventName(record));
+    JsonOut out =
+        JsonOut.start()
+            .string("awsRegion", arns.region())
+            .string("eventID", streams.eventUuid(read, record).toString())
+            .string("eventName", eventName(record));
     if (record.byService()) {
-      out.object("userIdentity").string("principalId", SERVICE_PRINCIPAL).string("type", "Service").end();
+      out.object("userIdentity")
+          .string("principalId", SERVICE_PRINCIPAL)
+          .string("type", "Service")
+          .end();
     } else {
       out.name("userIdentity").generator().writeNull();
     }
-    out.string("recordFormat", "application/json").string("tableName", table.name()).object("dynamodb");
+    out.string("recordFormat", "application/json")
+        .string("tableName", table.name())
+        .object("dynamodb");
     boolean isMicros = precision == KinesisDestination.Precision.MICROSECOND;
-    out.number("ApproximateCreationDateTime", isMicros ? record.commitMicros() : TimeUnit.MICROSECONDS.toMillis(record.commitMicros()));
+    out.number(
+        "ApproximateCreationDateTime",
+        isMicros ? record.commitMicros() : TimeUnit.MICROSECONDS.toMillis(record.commitMicros()));
     out.string("ApproximateCreationDateTimePrecision", isMicros ? precision.name() : null);
     BinaryItem keys = keys(table.schema().keys(), record);
     image("Keys", keys, out);
     image("NewImage", record.after(), out);
     image("OldImage", record.before(), out);
-    out.number("SizeBytes", (long) keys.size() + BinaryItem.sizeOf(record.after()) + BinaryItem.sizeOf(record.before())).end();
+    out.number(
+            "SizeBytes",
+            (long) keys.size()
+                + BinaryItem.sizeOf(record.after())
+                + BinaryItem.sizeOf(record.before()))
+        .end();
     return out.string("eventSource", "aws:dynamodb").finish().body().copy();
   }
 

@@ -49,7 +49,6 @@ public final class TableOperations {
             new DescribeContributorInsights(tables, service.imitation()),
             new UpdateContributorInsights(environment.clock(), tables, service.imitation()),
             new ListContributorInsights(tables, service.imitation()),
-            
             new PutResourcePolicy(metadata, policies),
             new GetResourcePolicy(metadata),
             new DeleteResourcePolicy(metadata)));

@@ -197,7 +197,8 @@ public final class TriggerCommand extends ClientCommand {
 
     @Option(
         names = "--on-failure",
-        paramLabel = "BUCKET|ARN", description = "Store discarded batches in this bucket, or report them to this queue.")
+        paramLabel = "BUCKET|ARN",
+        description = "Store discarded batches in this bucket, or report them to this queue.")
     private String bucket = "";
 
     Add(CommandContext context) {
@@ -212,7 +213,8 @@ public final class TriggerCommand extends ClientCommand {
     @Override
     protected int run(DynamoClient client)
         throws ClientException, CommandException, InterruptedException {
-      String destination = bucket.isEmpty() || bucket.startsWith("arn:") ? bucket : "arn:aws:s3:::" + bucket;
+      String destination =
+          bucket.isEmpty() || bucket.startsWith("arn:") ? bucket : "arn:aws:s3:::" + bucket;
       AttributeValue.M request =
           object(
               "FunctionName", function,
