@@ -324,7 +324,7 @@ final class Wiring {
     }
     ItemService items = newItemService(admission, indexWait);
     DisasterStatus disaster = startArchive(schedules, admission);
-    lifecycle.add(triggers).start(runner);
+    lifecycle.add(triggers).start(runner, testing.imitation()::transitionTime);
     startScrub(propagator, fleet);
 
     Monitoring monitoring =
@@ -598,8 +598,7 @@ final class Wiring {
     control.addAll(
         transfers.operations(tables, policies, startupState.version(), archiving, backupArchive()));
     control.addAll(
-        TriggerOperations.of(
-            triggers, iam.authorizer(), startupState.version(), tables.ids()::table));
+        TriggerOperations.of(triggers, iam.authorizer(), startupState.version(), tables));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(admin);
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));

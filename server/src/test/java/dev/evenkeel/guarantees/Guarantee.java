@@ -18,6 +18,7 @@ public enum Guarantee {
   TRIGGERED("A trigger delivers every change"),
   READS("A read returns what was written"),
   KEPT("The last copy is never destroyed"),
+  STREAMED("A Kinesis destination receives every change"),
   BULK("A bulk put writes each item once");
 
   private final String title;

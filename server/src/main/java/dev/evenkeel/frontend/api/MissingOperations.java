@@ -38,10 +38,6 @@ public final class MissingOperations {
       case "CreateGlobalTable" -> legacyVersion();
       case "UpdateGlobalTable" -> ofLegacyUpdate(body, "Global table not found: ");
       case "UpdateGlobalTableSettings" -> ofLegacyUpdate(body, "");
-      case "EnableKinesisStreamingDestination",
-          "DisableKinesisStreamingDestination",
-          "UpdateKinesisStreamingDestination" ->
-          ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, "Evenkeel does not support " + name);
       default -> ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null);
     };
   }
