@@ -38,7 +38,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "service/globaltable/HistoryGate.java",
                 "!callBack(sender).contains(request.run())",
                 "callBack(sender).isEmpty()")
-            .caughtBy(plan(Procedure.CLONE).seed(2), broken(Guarantee.READS)),
+            .caughtBy(plan(Procedure.CLONE).seed(4), broken(Guarantee.READS)),
         mutant("a repeated restore revives what was deleted")
             .patch(
                 "control/fleet/RestoredResources.java",
@@ -52,7 +52,7 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a region that was put back is not fenced")
             .patch(
                 "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
-            .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.DURABLE)),
+            .caughtBy(plan(Procedure.PUT_BACK).seed(4), broken(Guarantee.DURABLE)),
         mutant("records too early a commit time for a snapshot")
             .patch(
                 "service/archive/PartitionSnapshot.java",
@@ -98,7 +98,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "service/archive/ArchiveGuard.java",
                 "setup.version.allows(Feature.ARCHIVE_IDENTITY)",
                 "false")
-            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(4), broken(Guarantee.DURABLE)),
+            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(5), broken(Guarantee.DURABLE)),
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.TRIGGERED)),
@@ -125,7 +125,7 @@ class AllFeaturesBugsTest extends MutantSuite {
             .patch(
                 "replication/partition/PageReader.java", "item instanceof Lookup.Absent", "false")
             .caughtBy(
-                during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(5),
+                during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(8),
                 broken(Guarantee.READS)),
         mutant("a campaign times out too early for a narrow link")
             .patch("engine/paxos/Candidate.java", "!awaitsLargeChunk(now)", "true")
@@ -133,7 +133,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "engine/paxos/BallotTimeouts.java",
                 "normal.toNanos() << doublings",
                 "normal.toNanos()")
-            .caughtBy(powerFailureOnNarrowLinks().seed(15), "no replica of the table's partition"));
+            .caughtBy(powerFailureOnNarrowLinks().seed(19), "no replica of the table's partition"));
   }
 
   /// Returns a plan that repeats one step in the region that has three nodes.
