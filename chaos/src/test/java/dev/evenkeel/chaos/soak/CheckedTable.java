@@ -292,11 +292,12 @@ final class CheckedTable {
         });
   }
 
-  /// The clients must be paused.
-  void checkStream() throws Exception {
+  /// Returns the stream's records. The clients must be paused.
+  ChangeLog checkStream() throws Exception {
     ChangeLog log =
         new ChangeLog(view, calls.streamRecords(name).stream().map(Items::change).toList());
     long retained = History.now() - TimeUnit.MICROSECONDS.convert(Soak.RETENTION.minusMinutes(1));
     history.run(() -> log.check(History.since(Math.max(since, retained))));
+    return log;
   }
 }

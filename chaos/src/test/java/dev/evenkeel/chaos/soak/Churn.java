@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Tables, replicas, indexes and users that come and go under reused names.
+/// Tables, replicas, indexes, settings and users that come and go under reused names.
 record Churn(Region region, Region peer) {
   private static final String TABLE = "temporary";
 
@@ -64,6 +64,13 @@ record Churn(Region region, Region peer) {
         table.name,
         "'GlobalSecondaryIndexUpdates':[{'Delete':{'IndexName':'extra'}}]",
         text -> !text.contains("\"extra\""));
+  }
+
+  /// Stores a cluster setting, and removes it.
+  void setting() throws Exception {
+    region.awaitSuccess("config", "set", "shard-lifetime", "30s");
+    Calls.until(() -> region.calls().ok(DynamoClient.ADMIN + "ListSettings", ""), list -> list.toString().contains("\"source\":\"cluster\""));
+    region.awaitSuccess("config", "reset", "shard-lifetime");
   }
 
   /// Creates a user who may read one table, and checks that the key stops working with its

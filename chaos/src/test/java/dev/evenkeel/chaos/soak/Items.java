@@ -1,6 +1,7 @@
 package dev.evenkeel.chaos.soak;
 
 import dev.evenkeel.guarantees.Change;
+import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Neighbours;
 import java.util.Base64;
@@ -75,7 +76,7 @@ final class Items {
         images.text("Keys", "s", "S"),
         value(images.at("OldImage")),
         value(images.at("NewImage")),
-        record.at("userIdentity").isPresent());
+        !Responses.members(record.at("userIdentity").json()).isEmpty());
   }
 
   private static @Nullable String value(Reply image) {

@@ -122,6 +122,8 @@ final class Region implements Site, AutoCloseable {
             "--buckets=" + exports(),
             "--buckets-endpoint=" + setup.buckets().endpoint(),
             "--functions=" + Triggers.FUNCTION + "=" + setup.functionUrl(),
+            "--kinesis-streams=" + name,
+            "--kinesis-endpoint=" + setup.kinesisUrl(),
             "--scrub-interval=" + Soak.RETENTION.toMinutes() + "m",
             // Six nodes share the machine.
             "--memory=" + MEMORY_MEGABYTES + "MB"));

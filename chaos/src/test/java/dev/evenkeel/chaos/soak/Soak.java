@@ -64,6 +64,7 @@ final class Soak implements AutoCloseable {
 
   private final Setup setup;
   private final Triggers triggers;
+  private final Destinations destinations;
   private final Region east;
   private final Region west;
   private final Faults faults;
@@ -73,7 +74,7 @@ final class Soak implements AutoCloseable {
   private final Activities sampling = new Activities();
   private final List<CheckedTable> tables = new ArrayList<>();
 
-  /// The tables with indexes, a stream and a trigger.
+  /// The tables with indexes, a stream, a trigger and a Kinesis destination.
   private final List<CheckedTable> full = new ArrayList<>();
 
   /// How often each step and job has ended, by its name and outcome.
@@ -87,6 +88,7 @@ final class Soak implements AutoCloseable {
       List<String> program,
       BucketServer buckets,
       String functionUrl,
+      String kinesisUrl,
       Random random) {
     /// The checker assumes that a frozen node delays a request by less than 15 seconds.
     private static final Duration HOLD = Duration.ofSeconds(8);
@@ -111,6 +113,7 @@ final class Soak implements AutoCloseable {
 
   Soak(Path directory, long seed) throws Exception {
     this.triggers = new Triggers();
+    this.destinations = new Destinations();
     this.setup =
         new Setup(
             directory,
@@ -120,6 +123,7 @@ final class Soak implements AutoCloseable {
                 Path.of("../server/target/app").toRealPath().toString()),
             BucketServer.start(directory),
             triggers.url(),
+ destinations.url(),
             new Random(seed));
     // The library cannot follow the renames of a repair, so only the east has power failures.
     this.east = new Region(setup, "east", PreloadLibrary.build(directory), List.of());
@@ -190,6 +194,9 @@ final class Soak implements AutoCloseable {
       region.run("backup", "schedule", "often", SCHEDULED, "--cron=rate(2 minutes)", "--keep=3m");
     }
     for (CheckedTable table : full) {
+      destinations.add(table);
+    }
+    for (CheckedTable table : full) {
       triggers.add(table);
       table.load(PERMANENT, PERMANENT_ITEMS);
       use(table, 500, Workloads::orders);
@@ -229,6 +236,7 @@ final class Soak implements AutoCloseable {
       if (table.name.equals("orders")) {
         add.accept("a restore of the latest ", copies::restoreLatest);
         add.accept("a temporary user of ", infallible(() -> churn.user(table)));
+        add.accept("a temporary setting beside ", infallible(churn::setting));
         add.accept("a temporary table beside ", infallible(churn::table));
       }
     }
@@ -300,7 +308,7 @@ final class Soak implements AutoCloseable {
       clients.whilePaused(() -> {
         checkTables();
         for (CheckedTable table : full) {
-          table.checkStream();
+          destinations.check(table, table.checkStream());
         }
         triggers.check();
       });
@@ -391,6 +399,7 @@ final class Soak implements AutoCloseable {
     west.close();
     faults.close();
     triggers.close();
+    destinations.close();
     setup.buckets.close();
   }
 }

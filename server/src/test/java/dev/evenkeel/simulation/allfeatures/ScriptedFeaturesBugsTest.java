@@ -60,7 +60,7 @@ class ScriptedFeaturesBugsTest extends MutantSuite {
             .caughtBy(replacement.seed(1), broken(Guarantee.DERIVED, "the stream of")),
         mutant("TTL ignores an item that expired a day ago")
             .patch(
-                "replication/partition/ItemExpiry.java", "AGE_MAX.toSeconds()", "AGE_MAX.toDays()")
+                "replication/partition/ItemExpiry.java", "Limits.EXPIRY_AGE_SECONDS_MAX", "1_825")
             .caughtBy(replacement.seed(1), broken(Guarantee.DERIVED, "a does not expire")));
   }
 
