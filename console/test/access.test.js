@@ -53,6 +53,7 @@ test('hides the actions that a key may not perform', { skip }, async () => {
   evenkeel('start', '--port', port, '--private-monitoring', '--exit-with-parent');
   await until(async () => (await fetch(`${endpoint}/health`)).ok);
   await createTable(endpoint, 'orders');
+  assert.deepEqual(await buttonsOf(await newPage(), 'test', 'Test controls need a server'), []);
   await call(endpoint, 'CreateBackup', { TableName: 'orders', BackupName: 'nightly' });
   await addKey('operator', '--policy', 'operator');
   await addKey('reader', '--policy', 'read-only');
@@ -61,11 +62,14 @@ test('hides the actions that a key may not perform', { skip }, async () => {
 
   assert.ok((await buttonsOf(await signIn('operator'), 'cluster', 'Drain…')).includes('Drain…'));
   const watcher = await signIn('watcher');
+  await watcher.getByRole('link', { name: 'PartiQL' }).waitFor();
+  assert.deepEqual(await watcher.locator('#sidebar .pages a').allInnerTexts(),
+    ['Overview', 'Cluster', 'Slow requests', 'Verification', 'Backups', 'PartiQL', 'Tables']);
   assert.deepEqual(await buttonsOf(watcher, 'cluster', 'Zone a'), []);
   assert.deepEqual(await buttonsOf(watcher, 'backups', 'nightly'), []);
   assert.ok((await buttonsOf(await signIn('writer'), 'table/orders', /^Create item$/)).includes('Create item'));
   const reader = await signIn('reader');
-  assert.ok(!(await buttonsOf(reader, 'table/orders', 'No items')).includes('Create item'));
+  assert.doesNotMatch((await buttonsOf(reader, 'table/orders', 'No items')).join(), /Create item|Empty table/);
   assert.deepEqual(await buttonsOf(reader, 'table/orders/settings', 'Deletion protection'), []);
   assert.deepEqual(await buttonsOf(reader, 'cluster', 'evenkeel:GetStatus'), []);
 

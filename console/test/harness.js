@@ -1,31 +1,22 @@
 // Starts a browser and servers for the tests.
 
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { after } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
+import { COMMAND, browserPath, cleanUp } from './servers.js';
+
+export { call, createTable, evenkeel, freePort, kill, until } from './servers.js';
 
 export const ENDPOINT = process.env.EVENKEEL_ENDPOINT;
 const PICTURES = process.env.EVENKEEL_PICTURES;
-const COMMAND = process.env.EVENKEEL_COMMAND?.split('\n');
-
-const browserPath = [process.env.CHROMIUM ?? '', ...(process.env.PATH ?? '').split(delimiter)
-  .flatMap((directory) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(directory, name)))]
-  .find((path) => path !== '' && existsSync(path));
 
 const noBrowser = !browserPath && 'Chromium is not installed';
 export const noEndpoint = noBrowser || (!ENDPOINT && 'EVENKEEL_ENDPOINT is not set');
-export const noCommand = noBrowser || (!COMMAND && 'EVENKEEL_COMMAND is not set');
+export const noCommand = noBrowser || (COMMAND.length === 0 && 'EVENKEEL_COMMAND is not set');
 
-const directory = mkdtempSync(join(tmpdir(), 'evenkeel-console'));
-const children = [];
 let browser;
 
 /** The errors that any page has reported. */
@@ -33,8 +24,7 @@ const pageErrors = [];
 
 after(async () => {
   await browser?.close();
-  await Promise.all(children.map(kill));
-  rmSync(directory, { recursive: true });
+  await cleanUp();
   assert.deepEqual(pageErrors, []);
 });
 
@@ -79,53 +69,4 @@ export async function inspect(page, name) {
   const violations = await page.evaluate(async () => (await globalThis.axe.run({ runOnly: ['wcag2a', 'wcag2aa'] }))
     .violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 120)}`)));
   assert.deepEqual(violations, [], name);
-}
-
-/** Calls an operation on a server without access keys. */
-export async function call(endpoint, operation, body) {
-  const response = await fetch(`${endpoint}/console/api`, {
-    method: 'POST',
-    headers: { 'X-Amz-Target': operation.includes('.') ? operation : `DynamoDB_20120810.${operation}` },
-    body: JSON.stringify(body),
-    signal: AbortSignal.timeout(30_000),
-  });
-  const text = await response.text();
-  assert.ok(response.ok, `${operation}: ${text}`);
-  return text ? JSON.parse(text) : {};
-}
-
-/** Creates a table with the string key `id`, and waits until it is active. */
-export async function createTable(endpoint, TableName, more = {}) {
-  await call(endpoint, 'CreateTable', { TableName, BillingMode: 'PAY_PER_REQUEST',
-    KeySchema: [{ AttributeName: 'id', KeyType: 'HASH' }], AttributeDefinitions: [{ AttributeName: 'id', AttributeType: 'S' }], ...more });
-  await until(async () => (await call(endpoint, 'DescribeTable', { TableName })).Table.TableStatus === 'ACTIVE');
-}
-
-/** Waits until the condition holds without an error. */
-export async function until(condition) {
-  for (const end = Date.now() + 120_000; !await condition().catch(() => false); await sleep(200)) {
-    assert.ok(Date.now() < end, `timed out waiting for ${condition}`);
-  }
-}
-
-export async function freePort() {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address();
-  await once(server.close(), 'close');
-  return port;
-}
-
-/** Runs `evenkeel` in a temporary directory. */
-export function evenkeel(...words) {
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('EVENKEEL_')));
-  const log = openSync(join(directory, 'output'), 'a');
-  children.push(spawn(COMMAND[0], [...COMMAND.slice(1), ...words.map(String)], { cwd: directory, env, stdio: ['ignore', log, log] }));
-  return children.at(-1);
-}
-
-export async function kill(child) {
-  if (child.exitCode === null && child.signalCode === null) {
-    await Promise.all([once(child, 'exit'), child.kill('SIGKILL')]);
-  }
 }

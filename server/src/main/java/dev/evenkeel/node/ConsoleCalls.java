@@ -26,13 +26,19 @@ final class ConsoleCalls {
 
   private final Authorizer authorizer;
   private final boolean isStatusPrivate;
+  private final boolean hasTestControls;
   private final Supplier<String> status;
 
   /// One file at a time is converted, which bounds the memory and the CPU time.
   private final ReentrantLock converting = new ReentrantLock(true);
 
   /// @param status returns a summary of `/status`, which may be a few seconds old
-  ConsoleCalls(Authorizer authorizer, boolean isStatusPrivate, Supplier<String> status) {
+  ConsoleCalls(
+      Authorizer authorizer,
+      boolean isStatusPrivate,
+      boolean hasTestControls,
+      Supplier<String> status) {
+    this.hasTestControls = hasTestControls;
     this.authorizer = authorizer;
     this.isStatusPrivate = isStatusPrivate;
     this.status = status;
@@ -61,7 +67,8 @@ final class ConsoleCalls {
     return status.get().getBytes(UTF_8);
   }
 
-  /// Returns which of the `Actions` the caller may perform, on `TableName` if there is one.
+  /// Returns which of the `Actions` the caller may perform, on `TableName` if there is one, and
+  /// whether the server has test controls.
   private byte[] permissions(Origin origin, Map<String, AttributeValue> request) {
     String table = Responses.text(request.get("TableName"));
     List<String> allowed =
@@ -70,7 +77,10 @@ final class ConsoleCalls {
             .map(Responses::text)
             .filter(action -> authorizer.allows(origin, action, table.isEmpty() ? null : table))
             .toList();
-    return JsonOut.start().strings("allowed", allowed).toLine();
+    return JsonOut.start()
+        .strings("allowed", allowed)
+        .bool("testControls", hasTestControls)
+        .toLine();
   }
 
   private byte[] convert(String name, byte[] body) throws SyntaxException, ClientException {

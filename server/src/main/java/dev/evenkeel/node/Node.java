@@ -397,6 +397,7 @@ final class Node implements Launcher.Running {
         monitor,
         database,
         settings.access().isMonitoringPrivate(),
+        resettable != null,
         stopped,
         () -> accessKeys() > 0);
   }

@@ -28,6 +28,7 @@ final class ServingState implements NodeState {
       HealthMonitor monitor,
       Database database,
       boolean isMonitoringPrivate,
+      boolean hasTestControls,
       CompletableFuture<Optional<String>> stopped,
       BooleanSupplier hasAccessKeys) {
     this.stopped = stopped;
@@ -39,6 +40,7 @@ final class ServingState implements NodeState {
         new ConsoleCalls(
             database.iam().authorizer(),
             isMonitoringPrivate,
+            hasTestControls,
             () -> region.summaryJson(database.verdicts().recent()));
   }
 

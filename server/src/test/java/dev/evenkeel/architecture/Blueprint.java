@@ -201,7 +201,8 @@ final class Blueprint {
     allow("tools.client", "platform.pem", "data.admin");
     allow("tools.template", "tools.client");
     allow("tools.transfer", "tools.template", "platform.file");
-    allow("tools.migrate", "tools.transfer", "data.stream", "platform.runtime");
+    allow("tools.stream", "tools.client", "data.stream");
+    allow("tools.migrate", "tools.transfer", "tools.stream", "platform.runtime");
     allow("tools.canary", "tools.client", "data.monitoring");
     allow("tools.push", "tools.client", "data.monitoring");
     allow("tools.cluster", "tools.client");
@@ -217,7 +218,7 @@ final class Blueprint {
     allow("tools.cli.migrate", "tools.cli.shell", "tools.migrate");
     allow("tools.cli.replica", "tools.cli.shell");
     allow("tools.cli.support", "tools.cli.shell");
-    allow("tools.cli.item", "tools.cli.shell");
+    allow("tools.cli.item", "tools.cli.shell", "tools.stream");
     allow("tools.cli.admin", "tools.cli.shell", "tools.canary", "tools.push");
     allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
     allow("tools.cli.init", "tools.cli.server");

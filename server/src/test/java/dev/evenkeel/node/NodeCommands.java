@@ -34,6 +34,9 @@ abstract class NodeCommands {
   /// Whether commands treat their output as a terminal.
   boolean isTerminal;
 
+  /// Whether commands treat standard error as a terminal, and so ask questions.
+  boolean isInteractive;
+
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     Settings settings = SettingsFixture.of(directory, "in-memory=true");
@@ -64,7 +67,7 @@ abstract class NodeCommands {
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8),
             isTerminal,
-            false);
+            isInteractive);
     return RootCommand.run(command, new NodeLauncher(), context);
   }
 

@@ -13,8 +13,8 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup("Run a server", "start init", ""),
           new HelpGroup(
               "Work with tables and items",
-              "tables create drop put get delete query scan sql",
-              "search trigger"),
+              "tables create truncate drop put get update delete query scan sql",
+              "stream ttl search trigger"),
           new HelpGroup("Move data", "import export migrate", "import-errors"),
           new HelpGroup(
               "Monitor a cluster",
@@ -29,7 +29,7 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup(
               "Test an application",
               "",
-              "requests fault sweep save reset close-shards ttl link isolate"),
+              "requests fault sweep save reset close-shards link isolate"),
           new HelpGroup("Test a cluster", "", "bench gameday forget-routes"),
           new HelpGroup("Use the command line", "", "completion help"));
 

@@ -36,7 +36,6 @@ import dev.evenkeel.tools.cli.admin.StatusCommand;
 import dev.evenkeel.tools.cli.admin.SweepCommand;
 import dev.evenkeel.tools.cli.admin.TransferCommand;
 import dev.evenkeel.tools.cli.admin.TriggerCommand;
-import dev.evenkeel.tools.cli.admin.TtlCommand;
 import dev.evenkeel.tools.cli.admin.UpgradeCommand;
 import dev.evenkeel.tools.cli.gameday.GameDayCommand;
 import dev.evenkeel.tools.cli.init.InitCommand;
@@ -51,7 +50,11 @@ import dev.evenkeel.tools.cli.item.QueryCommand;
 import dev.evenkeel.tools.cli.item.ScanCommand;
 import dev.evenkeel.tools.cli.item.SearchCommand;
 import dev.evenkeel.tools.cli.item.SqlCommand;
+import dev.evenkeel.tools.cli.item.StreamCommand;
 import dev.evenkeel.tools.cli.item.TablesCommand;
+import dev.evenkeel.tools.cli.item.TruncateCommand;
+import dev.evenkeel.tools.cli.item.TtlCommand;
+import dev.evenkeel.tools.cli.item.UpdateCommand;
 import dev.evenkeel.tools.cli.migrate.MigrateCommand;
 import dev.evenkeel.tools.cli.replica.IsolateCommand;
 import dev.evenkeel.tools.cli.replica.LinkCommand;
@@ -101,7 +104,7 @@ public final class RootCommand implements Runnable {
   private static final Set<String> WITH_LITERAL_ARGUMENTS =
       Set.of(
           "create", "put", "get", "delete", "query", "scan", "search", "sql", "import", "export",
-          "split", "alarms", "policy");
+          "split", "alarms", "policy", "update", "ttl");
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -154,13 +157,16 @@ public final class RootCommand implements Runnable {
     commands.add("tables", () -> new TablesCommand(context));
     commands.add("create", () -> new CreateCommand(context));
     commands.add("drop", () -> new DropCommand(context));
+    commands.add("truncate", () -> new TruncateCommand(context));
     commands.add("put", () -> new PutCommand(context));
     commands.add("get", () -> new GetCommand(context));
+    commands.add("update", () -> new UpdateCommand(context));
     commands.add("delete", () -> new DeleteCommand(context));
     commands.add("query", () -> new QueryCommand(context));
     commands.add("scan", () -> new ScanCommand(context));
     commands.add("search", () -> new SearchCommand(context));
     commands.add("sql", () -> new SqlCommand(context));
+    commands.add("stream", () -> new StreamCommand(context));
     commands.add("import", () -> new ImportCommand(context));
     commands.add("export", () -> new ExportCommand(context));
     commands.add("migrate", () -> MigrateCommand.line(context));

@@ -32,15 +32,26 @@ public record TableShape(
   /// Fetches a table's description.
   public static TableShape describe(DynamoClient client, String table)
       throws ClientException, InterruptedException {
+    return of(description(client, table));
+  }
+
+  /// Fetches the members of a table's `TableDescription`.
+  public static Map<String, AttributeValue> description(DynamoClient client, String table)
+      throws ClientException, InterruptedException {
     Map<String, AttributeValue> response =
         client.call("DescribeTable", Map.of("TableName", new AttributeValue.S(table)));
-    return of(Responses.members(response.get("Table")));
+    return Responses.members(response.get("Table"));
   }
 
   /// Fails if the name now belongs to another table. Requests address a table only by its name.
   public void requireNotRecreated(DynamoClient client)
       throws ClientException, InterruptedException {
-    if (!describe(client, name).id.equals(id)) {
+    requireSameAs(describe(client, name));
+  }
+
+  /// Fails if a later description with the same name belongs to another table.
+  public void requireSameAs(TableShape later) throws ClientException {
+    if (!later.id.equals(id)) {
       throw new ClientException(
           "ResourceInUseException",
           "table '" + name + "' was deleted and created again meanwhile; run the command again");

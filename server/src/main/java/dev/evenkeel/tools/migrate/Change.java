@@ -1,6 +1,8 @@
 package dev.evenkeel.tools.migrate;
 
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.RawJson;
+import dev.evenkeel.tools.client.Responses;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /// A change to one item. It is stored as: kind (1) ‖ time (8) ‖ length (4) ‖ JSON of the key ‖
 /// length (4) ‖ JSON of the item.
@@ -31,6 +34,24 @@ record Change(Kind kind, long millis, RawJson key, RawJson item) {
     Kind(char code) {
       this.code = code;
     }
+  }
+
+  /// @param streamRecord a record of `GetRecords`
+  static Change of(RawJson streamRecord) throws IOException {
+    Map<String, RawJson> record = streamRecord.members();
+    Map<String, RawJson> body = RawJson.require(record, "dynamodb").members();
+    RawJson item = body.getOrDefault("NewImage", NO_ITEM);
+    Kind kind;
+    if (Responses.text(RawJson.require(record, "eventName").parse()).equals("REMOVE")) {
+      kind = record.containsKey("userIdentity") ? Kind.EXPIRE : Kind.DELETE;
+    } else {
+      kind = item.length() > 0 ? Kind.PUT : Kind.FETCH;
+    }
+    long millis =
+        RawJson.optional(body, "ApproximateCreationDateTime") instanceof AttributeValue.N(var time)
+            ? time.movePointRight(3).longValue()
+            : System.currentTimeMillis();
+    return new Change(kind, millis, RawJson.require(body, "Keys"), item);
   }
 
   static byte[] encode(List<Change> changes) throws IOException {

@@ -10,6 +10,7 @@ import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Target;
+import dev.evenkeel.tools.stream.HttpStream;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Once the server has responded, transient failures are retried indefinitely, because an outage
 /// must not end a migration that runs unattended for days.
 public final class Endpoint {
-  static final String STREAMS = "DynamoDBStreams_20120810.";
+  static final String STREAMS = HttpStream.SERVICE;
   static final String WRITE = "BatchWriteItem";
 
   private static final Backoff BACKOFF = Backoff.ofMillis(25, 5_000);
@@ -49,23 +50,10 @@ public final class Endpoint {
   /// @param streams the URL of the Streams API, or null to derive it
   public Endpoint(
       Target target, @Nullable URI streams, CredentialSource credentials, Reporter reporter) {
-    this.streams = streams == null ? streamsUrl(target.endpoint()) : streams;
+    this.streams = streams == null ? HttpStream.url(target.endpoint()) : streams;
     this.target = target;
     this.credentials = credentials;
     this.reporter = reporter;
-  }
-
-  /// Returns the URL of the Streams API, which has its own host name in AWS.
-  static URI streamsUrl(URI url) {
-    String region = Target.awsRegion(url);
-    if (region == null) {
-      return url;
-    }
-    String host = url.getHost();
-    String service = host.startsWith("dynamodb-fips.") ? "dynamodb-fips." : "dynamodb.";
-    String domain = host.substring(host.indexOf(region + ".")).replace(".vpce.", ".");
-    boolean isDualStack = domain.contains(".api.");
-    return URI.create("https://streams" + (isDualStack ? "-" : ".") + service + domain);
   }
 
   Target target() {

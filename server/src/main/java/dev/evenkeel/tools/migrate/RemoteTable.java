@@ -7,6 +7,7 @@ import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
+import dev.evenkeel.tools.stream.HttpStream;
 import dev.evenkeel.tools.template.TableDefinition;
 import java.io.IOException;
 import java.util.HashMap;
@@ -150,7 +151,7 @@ public record RemoteTable(Endpoint endpoint, String name, AtomicReference<String
         object("TableName", name, "StreamSpecification", stream),
         () -> !describe().streamArn().isEmpty());
     String arn = describe().streamArn();
-    await(new HttpStream(endpoint, arn)::isEnabled);
+    await(() -> !new HttpStream(endpoint::send, arn).status().equals("ENABLING"));
     return arn;
   }
 

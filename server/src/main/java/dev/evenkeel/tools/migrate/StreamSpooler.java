@@ -3,8 +3,10 @@ package dev.evenkeel.tools.migrate;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.stream.ShardReader;
 import dev.evenkeel.data.stream.StreamConsumer;
+import dev.evenkeel.tools.stream.HttpStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,7 +69,7 @@ final class StreamSpooler {
     this.state = state;
     this.consumer =
         new StreamConsumer<>(
-            new HttpStream(source, state.binding.streamArn()),
+            new HttpStream(source::send, state.binding.streamArn()),
             state,
             loss -> {
               throw new MigrationException(loss + "; start a new migration with an empty target");
@@ -130,10 +132,12 @@ final class StreamSpooler {
         consumer.open(shardId, Objects.requireNonNull(state.get(shardId)));
     while (!reader.position().isFinished()) {
       long startMillis = System.currentTimeMillis();
-      List<Change> changes;
+      List<Change> changes = new ArrayList<>();
       requests.acquire();
       try {
-        changes = reader.read(PAGE_RECORDS).stream().map(HttpStream.StreamRecord::change).toList();
+        for (HttpStream.StreamRecord record : reader.read(PAGE_RECORDS)) {
+          changes.add(Change.of(record.json()));
+        }
         long count = changes.stream().filter(each -> each.kind() != Change.Kind.EXPIRE).count();
         progress.quietPolls.updateAndGet(polls -> count == 0 ? polls + 1 : 0);
         writes.addAndGet(count);

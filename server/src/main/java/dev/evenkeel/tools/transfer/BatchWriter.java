@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.StreamConstraintsException;
 
-/// Writes items in parallel batches of 25. Items with the same key are written in input order, so
-/// the last one wins.
+/// Puts or deletes items in parallel batches of 25. Items with the same key are written in input
+/// order, so the last one wins.
 final class BatchWriter implements AutoCloseable {
   private static final int ITEMS_MAX = 25;
 
@@ -44,6 +44,22 @@ final class BatchWriter implements AutoCloseable {
   private static final Set<String> ITEM_ERRORS =
       Set.of("ValidationException", "ItemCollectionSizeLimitExceededException", UNPARSABLE);
 
+  /// What happens to each item, with the names that `BatchWriteItem` has for it.
+  enum Action {
+    PUT("PutRequest", "Item"),
+    /// The entries must contain only key attributes.
+    DELETE("DeleteRequest", "Key");
+
+    private final String request;
+    private final String member;
+
+    Action(String request, String member) {
+      this.request = request;
+      this.member = member;
+    }
+  }
+
+  private final Action action;
   private final TableShape table;
   private final Duration retryTimeout;
   private final BiConsumer<Entry, String> onRejected;
@@ -64,11 +80,13 @@ final class BatchWriter implements AutoCloseable {
   /// @param retryTimeout how long to retry a throttled or lost request
   /// @param onRejected called, from any thread, for each item that the server rejects
   BatchWriter(
+      Action action,
       DynamoClient client,
       TableShape table,
       Duration retryTimeout,
       TransferProgress progress,
       BiConsumer<Entry, String> onRejected) {
+    this.action = action;
     this.table = table;
     this.retryTimeout = retryTimeout;
     this.progress = progress;
@@ -128,7 +146,7 @@ final class BatchWriter implements AutoCloseable {
     workers.execute(() -> {
       try {
         write(client, sent);
-      } catch (InterruptedException | ClientException | RuntimeException e) {
+      } catch (InterruptedException | ClientException | RuntimeException | Error e) {
         failure.compareAndSet(null, e);
       } finally {
         clients.add(client);
@@ -205,9 +223,9 @@ final class BatchWriter implements AutoCloseable {
       for (Entry entry : entries) {
         if (entry.item() != null) {
           out.writeStartObject();
-          out.writeName("PutRequest");
+          out.writeName(action.request);
           out.writeStartObject();
-          out.writeName("Item");
+          out.writeName(action.member);
           DynamoJson.writeItem(entry.item(), out);
           out.writeEndObject();
           out.writeEndObject();

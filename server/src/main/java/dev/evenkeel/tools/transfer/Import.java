@@ -101,7 +101,8 @@ public final class Import {
                 Responses.number(before.get(REFUSED)),
                 Responses.number(before.get(REFUSED_BYTES)));
         BatchWriter writer =
-            new BatchWriter(client, table, retryTimeout, progress, rejectFile::add)) {
+            new BatchWriter(
+                BatchWriter.Action.PUT, client, table, retryTimeout, progress, rejectFile::add)) {
       listener.onStart(source.note() + opened.encodingNote());
       skip(source, Responses.number(before.get(ITEMS)));
       long lastCheckpointNanos = System.nanoTime();

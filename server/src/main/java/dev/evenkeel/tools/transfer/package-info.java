@@ -1,4 +1,4 @@
-/// Imports files into tables and exports tables to files.
+/// Imports files into tables and exports tables to files. [Truncation] empties a table.
 ///
 /// ```
 /// file ─▶ ItemFile ─▶ ItemSource ─────────────▶ Import ─▶ BatchWriter ─▶ 8 concurrent requests

@@ -3,6 +3,7 @@
 import { html, useEffect, useMemo, useRef, useState } from './vendor/preact.js';
 import { Code } from './code-dialog.js';
 import { columnsOf, visibleColumns } from './columns.js';
+import { Empty } from './empty-dialog.js';
 import { Export } from './export-dialog.js';
 import { count } from './format.js';
 import { Grid } from './grid.js';
@@ -25,6 +26,9 @@ import { writeAll } from './writing.js';
 /** @typedef {import('./search.js').Search} Search */
 
 const PAGE_SIZE = 50;
+
+/** @type {Item[]} */
+const NO_ITEMS = [];
 
 /**
  * The URL holds the submitted search, the start key of the current page and the layout. Without a search, the tab
@@ -78,10 +82,11 @@ export function Items({ schema, may, query, onChanged }) {
     onChanged();
     read();
   };
-  const selected = page?.items.filter((item) => chosen.has(item)) ?? [];
+  const items = page?.items ?? NO_ITEMS;
+  const selected = items.filter((item) => chosen.has(item));
 
   return html`
-    <${SearchForm} schema=${schema} search=${search} size=${pageSize} onSubmit=${submit} />
+    <${SearchForm} schema=${schema} search=${search} size=${pageSize} shown=${items} onSubmit=${submit} />
     <${Toolbar} may=${may} page=${page} selected=${selected} onDialog=${setDialog} />
     <${Problem} error=${reading.error} />
     ${page && html`
@@ -95,7 +100,7 @@ export function Items({ schema, may, query, onChanged }) {
         ${reading.busy && html`<button type="button" onClick=${reading.stop}>Stop</button>`}
       </div>`}
     ${!page && reading.busy && html`<p class="muted" role="status">Reading…</p>`}
-    ${dialog?.columns && html`<${Columns} all=${columnsOf(schema.keys, page?.items ?? [])} keys=${schema.keys}
+    ${dialog?.columns && html`<${Columns} all=${columnsOf(schema.keys, items)} keys=${schema.keys}
       layout=${layout} onLayout=${setLayout} onClose=${() => setDialog(undefined)} />`}
     ${dialog && !dialog.columns && html`<${Opened} schema=${schema} may=${may} search=${search} dialog=${dialog} onDialog=${setDialog}
       onDone=${done} />`}`;
@@ -109,6 +114,7 @@ export function Items({ schema, may, query, onChanged }) {
  * @property {boolean} [old]
  * @property {Item[]} [export] the selected items, if any
  * @property {Item[]} [remove]
+ * @property {boolean} [empty]
  * @property {boolean} [import]
  * @property {boolean} [code]
  * @property {boolean} [columns]
@@ -127,6 +133,8 @@ function Toolbar({ may, page, selected, onDialog }) {
     ${button('Columns…', { columns: true }, !page?.items.length)}
     ${button('Code sample', { code: true })}
     ${some && may('BatchWriteItem') && button(`Delete ${selected.length}…`, { remove: selected }, false, true)}
+    <span class="space"></span>
+    ${may('BatchWriteItem') && button('Empty table…', { empty: true }, false, true)}
   </div>`;
 }
 
@@ -142,6 +150,9 @@ function Opened({ schema, may, search, dialog, onDialog, onDone }) {
   }
   if (dialog.import) {
     return html`<${Import} schema=${schema} onClose=${onClose} onDone=${onDone} />`;
+  }
+  if (dialog.empty) {
+    return html`<${Empty} schema=${schema} onClose=${onClose} onDone=${onDone} />`;
   }
   if (dialog.export) {
     return html`<${Export} schema=${schema} request=${requestOf(schema, search)} selected=${dialog.export} onClose=${onClose} />`;

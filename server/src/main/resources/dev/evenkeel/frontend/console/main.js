@@ -10,7 +10,7 @@ import { SlowRequests } from './cluster/slow.js';
 import { Verification } from './cluster/verification.js';
 import { amount } from './format.js';
 import { Problem, useWork } from './parts.js';
-import { usePermissions } from './permissions.js';
+import { hasTestControls, usePermissions } from './permissions.js';
 import { usePoll } from './poll.js';
 import { Requests } from './requests.js';
 import { linkTo, useRoute } from './route.js';
@@ -19,16 +19,19 @@ import { Statement } from './statement.js';
 import { TableForm } from './table-form.js';
 import { TableView } from './table-view.js';
 import { Finder, Tables, matching } from './tables.js';
+import { TestControls } from './test-controls.js';
 import { Theme } from './theme.js';
 import { dictionary } from './values.js';
 
 /** @typedef {import('./api.js').Session} Session */
 
-const PAGES = { 'overview': 'Overview', 'cluster': 'Cluster', 'slow': 'Slow requests', 'verification': 'Verification',
-  'requests': 'Requests', 'backups': 'Backups', 'sql': 'PartiQL', '': 'Tables' };
+const OPERATOR_PAGES = { overview: 'Overview', cluster: 'Cluster', slow: 'Slow requests', verification: 'Verification',
+  backups: 'Backups' };
+
+const TEST_PAGES = { sql: 'PartiQL', requests: 'Requests', test: 'Test controls' };
 
 const VIEWS = dictionary(Object.entries({ overview: Overview, cluster: ClusterMap, verification: Verification,
-  slow: SlowRequests, requests: Requests, backups: AllBackups, sql: Statement, new: TableForm }));
+  slow: SlowRequests, requests: Requests, test: TestControls, backups: AllBackups, sql: Statement, new: TableForm }));
 
 /** The server waits up to four seconds for a health verdict. */
 const STATUS_TIMEOUT_MILLIS = 6000;
@@ -61,6 +64,7 @@ function Shell({ session, onSignedOut }) {
     api.listAll('ListTables', {}, 'LastEvaluatedTableName', 'ExclusiveStartTableName', 'TableNames', signal), 0, []);
   const status = usePoll((signal) =>
     api.consoleCall('status', {}, AbortSignal.any([signal, AbortSignal.timeout(STATUS_TIMEOUT_MILLIS)])), 5000, []);
+  const isTestServer = usePoll(hasTestControls, 0, []);
   const [open, setOpen] = useState(false);
   useEffect(() => setOpen(false), [route]);
   // Other clients create tables too, and listing thousands of them is too costly to repeat on a timer.
@@ -68,6 +72,9 @@ function Shell({ session, onSignedOut }) {
     const [page, name] = route.path;
     if (tables.error || (tables.result && (!page || (page === 'table' && !tables.result.includes(name))))) {
       tables.refresh();
+    }
+    if (isTestServer.error) {
+      isTestServer.refresh();
     }
   }, [status.result?.state, route.path[0], route.path[1]]);
   return html`
@@ -85,9 +92,8 @@ function Shell({ session, onSignedOut }) {
     </header>
     <div class="frame">
       <nav id="sidebar" class=${open ? 'open' : ''} aria-label="Main">
-        <ul class="pages">${Object.entries(PAGES).map(([page, label]) => html`<li key=${page}><a href=${`#/${page}`}
-          aria-current=${page === (route.path[0] ?? '') ? 'page' : undefined}>${label}</a></li>`)}</ul>
-        <${TableList} names=${tables.result ?? []} chosen=${route.path[0] === 'table' ? route.path[1] : ''} />
+        ${(isTestServer.result !== undefined || isTestServer.error) && html`<${Links} path=${route.path}
+          names=${tables.result ?? []} isTestServer=${isTestServer.result === true} />`}
       </nav>
       <main id="main" tabindex="-1"><${View} route=${route} tables=${tables} status=${status} /></main>
     </div>`;
@@ -110,6 +116,20 @@ function View({ route: { path, query }, tables, status }) {
   }
   const view = VIEWS[page];
   return html`<${view ?? Tables} query=${query} may=${may} status=${status} tables=${tables} onTables=${tables.refresh} />`;
+}
+
+/**
+ * A test server's users mostly work with tables, and a cluster's users mostly watch it.
+ *
+ * @param {{ path: string[], names: string[], isTestServer: boolean }} props
+ */
+function Links({ path: [shown = '', table], names, isTestServer }) {
+  /** @param {Record<string, string>} labels by page @param {string} [style] */
+  const pages = (labels, style = '') => html`<ul class="pages ${style}">${Object.entries(labels).map(([page, label]) =>
+    html`<li key=${page}><a href=${`#/${page}`} aria-current=${page === shown ? 'page' : undefined}>${label}</a></li>`)}</ul>`;
+  const tables = html`${pages({ '': 'Tables' })}<${TableList} names=${names} chosen=${shown === 'table' ? table : ''} />`;
+  return isTestServer ? html`${tables}${pages(TEST_PAGES)}${pages(OPERATOR_PAGES, 'apart')}`
+    : html`${pages({ ...OPERATOR_PAGES, sql: 'PartiQL' })}${tables}`;
 }
 
 /** @param {{ names: string[], chosen: string }} props */

@@ -1,38 +1,63 @@
 // The query and scan form, which shows the cost of a scan.
 
-import { html, useState } from './vendor/preact.js';
+import { html, useMemo, useState } from './vendor/preact.js';
+import { call } from './api.js';
+import { attributesOf, fittingTypes, pathOf, suggestedType } from './attributes.js';
 import { count } from './format.js';
 import { Choice, Problem, useDraft } from './parts.js';
+import { usePoll } from './poll.js';
 import { sourceOf } from './schema.js';
 import { EVERYTHING, KEY_OPERATORS, OPERATORS, needsValue, requestOf } from './search.js';
-import { dictionary } from './values.js';
+import { TYPES, dictionary } from './values.js';
 
+/** @typedef {import('./attributes.js').Attributes} Attributes */
+/** @typedef {import('./values.js').Item} Item */
 /** @typedef {import('./schema.js').Schema} Schema */
 /** @typedef {import('./search.js').Search} Search */
 /** @typedef {import('./search.js').Term} Term */
 
 const SIZES = { 25: '25', 50: '50', 100: '100', 250: '250' };
 
+/** @type {Record<string, string>} */
 const FILTER_TYPES = { S: 'String', N: 'Number', JSON: 'JSON', B: 'Binary' };
 
 /** Bytes per read capacity unit for eventually consistent reads. */
 const UNIT_BYTES = 8192;
 
+const SAMPLE_ITEMS = 50;
+
 /**
- * @param {{ schema: Schema, search: Search, size: number, onSubmit: (search: Search, size: number) => void }} props
+ * Collects attributes from the results and from a small scan, because a wrong filter leaves no results to learn from.
+ *
+ * @param {Schema} schema @param {Item[]} shown @param {boolean} isNeeded @returns {Attributes}
  */
-export function SearchForm({ schema, search, size, onSubmit }) {
+function useAttributes({ table, types }, shown, isNeeded) {
+  const sample = usePoll(async (signal) => (isNeeded
+    ? (await call('Scan', { TableName: table, Limit: SAMPLE_ITEMS }, signal)).Items : []), 0, [table, isNeeded]).result;
+  return useMemo(() => attributesOf(types, isNeeded ? [...shown, ...sample ?? []] : []),
+    [types, isNeeded, shown, sample]);
+}
+
+/**
+ * @param {{ schema: Schema, search: Search, size: number, shown: Item[],
+ *   onSubmit: (search: Search, size: number) => void }} props `shown` is the current page of results
+ */
+export function SearchForm({ schema, search, size, shown, onSubmit }) {
   const [draft, setDraft] = useDraft(search);
   const [pageSize, setPageSize] = useState(String(size));
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const change = (/** @type {Partial<Search>} */ part) => setDraft({ ...draft, ...part });
   const source = sourceOf(schema, draft.index);
+  const attributes = useAttributes(schema, shown, draft.filters.length > 0);
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
+    const wanted = { ...draft, filters: draft.filters.map((term) =>
+      ({ ...term, name: pathOf(term.name, attributes), type: term.type || suggestedType(term, attributes) })) };
     try {
-      requestOf(schema, draft);
+      requestOf(schema, wanted);
       setError(undefined);
-      onSubmit(draft, Number(pageSize));
+      setDraft(wanted);
+      onSubmit(wanted, Number(pageSize));
     } catch (problem) {
       setError(/** @type {Error} */ (problem));
     }
@@ -63,15 +88,17 @@ export function SearchForm({ schema, search, size, onSubmit }) {
         isHash=${source.hash.includes(name)}
         onChange=${(/** @type {Term} */ term) =>
           change({ keys: [...draft.keys.filter((each) => each.name !== name), term] })} />`)}</div>`}
-    ${draft.filters.map((term, at) => html`<${Filter} key=${at} term=${term}
+    ${draft.filters.map((term, at) => html`<${Filter} key=${at} term=${term} attributes=${attributes}
       onChange=${(/** @type {Term | undefined} */ changed) =>
         change({ filters: draft.filters.flatMap((each, other) =>
           other !== at ? [each] : changed ? [changed] : []) })} />`)}
+    <datalist id="attributes">${[...attributes].map(([path, types]) =>
+      html`<option key=${path} value=${path} label=${[...types].map((type) => TYPES[type]).join(' or ')}></option>`)}</datalist>
     <${Problem} error=${error} />
     <div class="line">
       <button class="primary">${draft.scan ? 'Scan' : 'Query'}</button>
       <button type="button" onClick=${() => change({ filters: [...draft.filters,
-        { name: '', operator: '=', type: 'S', value: '' }] })}>Add filter</button>
+        { name: '', operator: '=', type: '', value: '' }] })}>Add filter</button>
       ${JSON.stringify(draft) !== JSON.stringify(EVERYTHING) && html`<button type="button" class="quiet"
         onClick=${() => setDraft({ ...EVERYTHING, scan: draft.scan })}>Clear</button>`}
     </div>
@@ -97,18 +124,25 @@ function KeyTerm({ name, type, term, isHash, onChange }) {
   </div>`;
 }
 
-/** @param {{ term: Term, onChange: (term: Term | undefined) => void }} props */
-function Filter({ term, onChange }) {
+/** @param {{ term: Term, attributes: Attributes, onChange: (term: Term | undefined) => void }} props */
+function Filter({ term, attributes, onChange }) {
+  const type = term.type || suggestedType(term, attributes);
+  const fitting = fittingTypes(term, attributes);
+  const isMismatch = needsValue(term.operator) && fitting.length > 0 && !fitting.includes(type);
+  const rename = (/** @type {string} */ name) =>
+    onChange({ ...term, name, type: attributes.has(pathOf(name, attributes)) ? '' : term.type });
   return html`<div class="term">
-    <input class="name" value=${term.name} placeholder="Attribute name or path" aria-label="Filter attribute"
-      spellcheck=${false} onInput=${(/** @type {any} */ event) => onChange({ ...term, name: event.target.value })} />
+    <input class="name" value=${term.name} placeholder="Attribute or path" aria-label="Filter attribute" list="attributes"
+      autocomplete="off" spellcheck=${false} onInput=${(/** @type {any} */ event) => rename(event.target.value)} />
     <${Choice} hidden label="Filter condition" options=${OPERATORS} value=${term.operator}
       onChange=${(/** @type {string} */ operator) => onChange({ ...term, operator })} />
     ${needsValue(term.operator) && html`
-      <${Choice} hidden label="Value type" options=${FILTER_TYPES} value=${term.type}
-        onChange=${(/** @type {string} */ type) => onChange({ ...term, type })} />
-      <${Value} label="Filter value" term=${term} type=${term.type} onChange=${onChange} />`}
+      <${Choice} hidden label="Value type" options=${FILTER_TYPES} value=${type}
+        onChange=${(/** @type {string} */ chosen) => onChange({ ...term, type: chosen })} />
+      <${Value} label="Filter value" term=${term} type=${type} onChange=${onChange} />`}
     <button type="button" class="quiet" aria-label="Remove filter" onClick=${() => onChange(undefined)}>✕</button>
+    ${isMismatch && html`<p class="not-known" role="status">The sampled values of ${term.name} need the type ${
+      fitting.map((each) => FILTER_TYPES[each]).join(' or ')}.</p>`}
   </div>`;
 }
 

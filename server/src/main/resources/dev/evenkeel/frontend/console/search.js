@@ -9,9 +9,10 @@ import { complaint } from './values.js';
 
 /**
  * @typedef {object} Term one condition
- * @property {string} name of the attribute, or a path such as `address.city` or `tags[0]`
+ * @property {string} name of the attribute, or a path such as `address.city` or `tags[0]`. A name in backticks can
+ *   contain any character; a backtick is doubled.
  * @property {string} operator one of `KEY_OPERATORS` or `OPERATORS`
- * @property {string} type of the value: S, N, B, or JSON
+ * @property {string} type of the value: S, N, B or JSON. It is empty in a draft whose user has not chosen one.
  * @property {string} value
  * @property {string} [upper] upper bound of BETWEEN
  */
@@ -74,10 +75,9 @@ class Placeholders {
 
   /** Replaces each name in a path, such as `a.b[0]`, with a placeholder. @param {string} path */
   path(path) {
-    return path.split('.').map((step) => {
-      const [, name, indexes] = /** @type {string[]} */ (/^(.*?)((?:\[\d+\])*)$/s.exec(step));
-      return this.name(name) + indexes;
-    }).join('.');
+    const steps = `.${path}`.matchAll(/\.(?:`((?:[^`]|``)+)`|([^.]*?))((?:\[\d+\])*)(?=\.|$)/g);
+    return [...steps].map(([, quoted, plain, indexes]) => this.name(quoted?.replaceAll('``', '`') ?? plain) + indexes)
+      .join('.');
   }
 
   /** @param {string} name */

@@ -118,13 +118,14 @@ const ITEM_ERRORS = ['ValidationException', 'ItemCollectionSizeLimitExceededExce
  * @param {object} [options]
  * @param {(done: number) => void} [options.onProgress]
  * @param {(at: number, reason: string) => void} [options.onRejected] if absent, an invalid item is an error
+ * @param {string} [options.tableId] prevents writes to a later table with the same name
  * @param {AbortSignal} [options.signal]
  */
-export async function writeAll(table, requests, { onProgress, onRejected, signal } = {}) {
+export async function writeAll(table, requests, { onProgress, onRejected, tableId, signal } = {}) {
   /** @param {number} from @param {number} to @returns {Promise<void>} */
   const write = async (from, to) => {
     try {
-      await writeBatch(table, requests.slice(from, to), signal);
+      await writeBatch(table, requests.slice(from, to), tableId, signal);
     } catch (error) {
       if (!onRejected || !(error instanceof ServiceError) || !ITEM_ERRORS.includes(error.type)) {
         throw error;
@@ -143,10 +144,17 @@ export async function writeAll(table, requests, { onProgress, onRejected, signal
   }
 }
 
-/** @param {string} table @param {object[]} batch @param {AbortSignal} [signal] */
-async function writeBatch(table, batch, signal) {
-  for (let left = batch; left.length > 0;) {
-    const response = await patiently(() => call('BatchWriteItem', { RequestItems: { [table]: left } }, signal));
-    left = response.UnprocessedItems?.[table] ?? [];
+/**
+ * @param {string} table @param {object[]} batch @param {string | undefined} EvenkeelTableId
+ * @param {AbortSignal} [signal]
+ */
+async function writeBatch(table, batch, EvenkeelTableId, signal) {
+  for (let left = batch, delayMillis = 10; ; delayMillis = Math.min(2 * delayMillis, 1000)) {
+    const request = { RequestItems: { [table]: left }, EvenkeelTableId };
+    left = (await patiently(() => call('BatchWriteItem', request, signal))).UnprocessedItems?.[table] ?? [];
+    if (left.length === 0) {
+      return;
+    }
+    await new Promise((resume) => setTimeout(resume, delayMillis));
   }
 }

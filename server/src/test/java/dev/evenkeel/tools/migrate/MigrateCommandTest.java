@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.stream.HttpStream;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
@@ -193,7 +194,6 @@ class MigrateCommandTest extends MigrationFixture {
     "db.example.com:8000, db.example.com:8000"
   })
   void theStreamsApiHasItsOwnHostOnlyInAws(String table, String streams) {
-    assertThat(Endpoint.streamsUrl(URI.create("https://" + table)))
-        .hasToString("https://" + streams);
+    assertThat(HttpStream.url(URI.create("https://" + table))).hasToString("https://" + streams);
   }
 }

@@ -37,6 +37,7 @@ final class ConditionTranslator {
               + "|`(?<name>[^`]+)`(?<rest>[.\\[][^\\s=<>!(),\"'`]+)?"
               + "|(?<sign><>|!=|==|<=|>=|[=<>(),])"
               + "|(?<word>[^\\s=<>!(),\"'`]+))");
+  private static final Pattern QUOTED_PATH = Pattern.compile("`([^`]+)`((?:[.\\[].*)?)");
   private static final Pattern PLACEHOLDER = Pattern.compile("(#n|:v)\\d+");
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?");
@@ -92,7 +93,20 @@ final class ConditionTranslator {
 
   /// Builds a projection expression from attribute paths.
   AttributeValue.S projection(List<String> paths) {
-    return new AttributeValue.S(String.join(", ", paths.stream().map(this::path).toList()));
+    return new AttributeValue.S(String.join(", ", paths.stream().map(this::target).toList()));
+  }
+
+  /// Returns the placeholder for a value.
+  String placeholder(AttributeValue value) {
+    String placeholder = ":v" + values.size();
+    values.put(placeholder, DynamoJson.of(value));
+    return placeholder;
+  }
+
+  /// Translates a path whose first name may be in backticks.
+  String target(String words) {
+    Matcher quoted = QUOTED_PATH.matcher(words.strip());
+    return quoted.matches() ? quotedPath(quoted.group(1), quoted.group(2)) : path(words);
   }
 
   /// Replaces each name in a path such as `address.street[0]` with a placeholder.
@@ -115,7 +129,8 @@ final class ConditionTranslator {
         + (dot < 0 ? rest : rest.substring(0, dot + 1) + path(rest.substring(dot + 1)));
   }
 
-  private String name(String name) {
+  /// Returns the placeholder for an attribute name.
+  String name(String name) {
     AttributeValue known = new AttributeValue.S(name);
     for (Map.Entry<String, AttributeValue> each : names.entrySet()) {
       if (each.getValue().equals(known)) {
@@ -277,12 +292,6 @@ final class ConditionTranslator {
       append(placeholder(value) + closing);
       closing = "";
       expectsOperand = false;
-    }
-
-    private String placeholder(AttributeValue value) {
-      String placeholder = ":v" + values.size();
-      values.put(placeholder, DynamoJson.of(value));
-      return placeholder;
     }
 
     private void append(String part) {

@@ -48,6 +48,11 @@ abstract class PageCommand extends ClientCommand {
   @Option(names = "--limit", paramLabel = "N", description = "Show at most N items.")
   private long limit = Long.MAX_VALUE;
 
+  @Option(
+      names = "--count",
+      description = "Print only the number of matching items. This reads them all.")
+  private boolean isCount;
+
   @Mixin private ItemPrinter printer = new ItemPrinter();
 
   PageCommand(CommandContext context) {
@@ -72,10 +77,14 @@ abstract class PageCommand extends ClientCommand {
     if (limit < 1) {
       throw CommandException.usage("--limit must be at least 1");
     }
+    if (isCount && (limit != Long.MAX_VALUE || !selected.isEmpty())) {
+      throw CommandException.usage("--count cannot be combined with --limit or --select");
+    }
     TableShape shape = TableShape.describe(client, table);
     ConditionTranslator conditions = new ConditionTranslator(shape.types());
     Map<String, AttributeValue> request = request(shape, conditions);
     long remaining = limit;
+    long count = 0;
     do {
       if (filter == null && remaining <= Integer.MAX_VALUE) {
         request.put("Limit", AttributeValue.N.of(remaining));
@@ -86,6 +95,7 @@ abstract class PageCommand extends ClientCommand {
       } catch (ClientException failure) {
         throw inUserTerms(failure, shape, conditions);
       }
+      count += Responses.number(response.get("Count"));
       for (AttributeValue json : Responses.elements(response.get("Items"))) {
         if (remaining > 0) {
           printer.next(Responses.item(json), keys(shape), context().isOutTerminal(), this::print);
@@ -99,7 +109,11 @@ abstract class PageCommand extends ClientCommand {
       request.put("ExclusiveStartKey", last);
       // Stop once the limit is reached or the reader has closed the output.
     } while (remaining > 0 && !context().out().checkError());
-    printer.flush(keys(shape), this::print);
+    if (isCount) {
+      print(Long.toString(count));
+    } else {
+      printer.flush(keys(shape), this::print);
+    }
     return ExitCodes.OK;
   }
 
@@ -137,6 +151,9 @@ abstract class PageCommand extends ClientCommand {
     }
     if (!selected.isEmpty()) {
       request.put("ProjectionExpression", conditions.projection(selected));
+    }
+    if (isCount) {
+      request.put("Select", new AttributeValue.S("COUNT"));
     }
     conditions.addTo(request);
     return request;

@@ -8,10 +8,11 @@ import picocli.CommandLine.Command;
 /// `evenkeel scan`: reads a whole table.
 @Command(
     name = "scan",
-    description = "Read all items of a table or index, optionally with a filter.",
+    description = "Read or count the items of a table or index.",
     footer = {
       "",
       "  evenkeel scan places --limit 10",
+      "  evenkeel scan places --count",
       "  evenkeel scan places --filter 'city contains \"ort\"' --select country,city",
       "",
       "To copy a whole table, 'evenkeel export' is faster.",

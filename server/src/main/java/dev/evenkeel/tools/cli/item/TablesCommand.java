@@ -64,7 +64,7 @@ public final class TablesCommand extends ClientCommand {
       if (json) {
         print(JsonText.text(description));
       } else if (table != null) {
-        describe(shape, description).lines().forEach(this::print);
+        describe(client, name, shape, description).lines().forEach(this::print);
       } else {
         list.add(
             List.of(
@@ -85,15 +85,32 @@ public final class TablesCommand extends ClientCommand {
     return ExitCodes.OK;
   }
 
-  private static TextTable describe(TableShape shape, AttributeValue description) {
+  private static TextTable describe(
+      DynamoClient client, String name, TableShape shape, AttributeValue description)
+      throws ClientException, InterruptedException {
     TextTable lines = new TextTable();
     lines.add(List.of("table", shape.name()));
     lines.add(List.of("status", shape.status()));
     lines.add(List.of("key", formatKey(shape, shape.keys())));
     lines.add(List.of("items", Long.toString(shape.items())));
     lines.add(List.of("size", ByteSizes.format(shape.bytes())));
+    Map<String, AttributeValue> members = Responses.members(description);
+    Map<String, AttributeValue> stream = Responses.members(members.get("StreamSpecification"));
+    if (Responses.isTrue(stream.get("StreamEnabled"))) {
+      lines.add(
+          List.of(
+              "stream",
+              Responses.text(stream.get("StreamViewType")),
+              Responses.text(members.get("LatestStreamArn"))));
+    } else {
+      lines.add(List.of("stream", "off"));
+    }
+    lines.add(List.of("ttl", timeToLive(client, name)));
+    if (Responses.isTrue(members.get("DeletionProtectionEnabled"))) {
+      lines.add(List.of("delete", "protected"));
+    }
     Map<String, String> indexes = new LinkedHashMap<>();
-    shape.indexes().forEach((name, keys) -> indexes.put(name, formatKey(shape, keys)));
+    shape.indexes().forEach((index, keys) -> indexes.put(index, formatKey(shape, keys)));
     for (Map<String, AttributeValue> index :
         Responses.objects(Responses.members(description).get("VectorIndexes"))) {
       indexes.put(
@@ -105,8 +122,23 @@ public final class TablesCommand extends ClientCommand {
               Responses.number(index.get("Dimensions")),
               Responses.text(index.get("DistanceFunction"))));
     }
-    indexes.forEach((name, text) -> lines.add(List.of("index", name, text)));
+    indexes.forEach((index, text) -> lines.add(List.of("index", index, text)));
     return lines;
+  }
+
+  /// Returns the TTL attribute, or `off`.
+  private static String timeToLive(DynamoClient client, String table)
+      throws ClientException, InterruptedException {
+    try {
+      String attribute = TtlCommand.attribute(client, table);
+      return attribute == null ? "off" : attribute;
+    } catch (ClientException failure) {
+      if (failure.isServerFailure()) {
+        throw failure;
+      }
+      // DescribeTimeToLive needs its own permission, and fails while AWS creates the table.
+      return "unknown";
+    }
   }
 
   /// Formats a key schema in the syntax that `create` accepts.

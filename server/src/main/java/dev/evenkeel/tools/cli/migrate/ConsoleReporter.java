@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ProgressLine;
 import dev.evenkeel.tools.migrate.Reporter;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.time.Duration;
 
 /// Prints differing keys to standard output, and everything else to standard error. Progress
@@ -51,12 +49,8 @@ final class ConsoleReporter implements Reporter, AutoCloseable {
 
   @Override
   public boolean confirm(String change) throws IOException {
-    if (isConfirmed || !context.isErrTerminal()) {
-      return isConfirmed;
-    }
-    ProgressLine.show(context, "The migration must " + change + ". Continue? [y/N] ");
-    String reply = new BufferedReader(new InputStreamReader(context.in(), UTF_8)).readLine();
-    return reply != null && reply.strip().matches("(?i)y|yes");
+    ProgressLine.show(context, "");
+    return isConfirmed || context.confirm("The migration must " + change + ". Continue?");
   }
 
   @Override

@@ -1,7 +1,11 @@
 package dev.evenkeel.tools.cli.shell;
 
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /// The environment variables and standard streams available to a command.
@@ -22,6 +26,18 @@ public record CommandContext(
   /// Creates a non-interactive context with empty standard input.
   public CommandContext(Map<String, String> variables, PrintStream out, PrintStream err) {
     this(variables, InputStream.nullInputStream(), out, err, false, false);
+  }
+
+  /// Asks the user a question, and returns whether the reply is yes. Returns false without a
+  /// terminal.
+  public boolean confirm(String question) throws IOException {
+    if (!isErrTerminal) {
+      return false;
+    }
+    err.print(question + " [y/N] ");
+    err.flush();
+    String reply = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
+    return reply != null && reply.strip().matches("(?i)y|yes");
   }
 
   /// Returns the context of the current process.

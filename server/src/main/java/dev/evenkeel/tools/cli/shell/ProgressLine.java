@@ -7,7 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Shows the progress of an import or export on a single terminal line.
+/// Shows the progress of an import, export or truncation on a single terminal line.
 public final class ProgressLine implements AutoCloseable {
   private static final long REFRESH_MILLIS = 250;
   private static final int BAR_CHARS = 24;
@@ -49,12 +49,13 @@ public final class ProgressLine implements AutoCloseable {
     return "[" + "█".repeat(filled) + " ".repeat(BAR_CHARS - filled) + "] ";
   }
 
-  /// Formats a summary such as `12,345 items, 4.5 MB/s`. The rate is omitted for the first second.
+  /// Formats a summary such as `12,345 items, 4.5 MB/s`. The rate is omitted for the first second,
+  /// and if no bytes are counted.
   public String summary() {
     long count = transferProgress.items().get();
     String items = String.format(Locale.ROOT, count == 1 ? "%,d item" : "%,d items", count);
     long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
-    return millis < 1_000
+    return millis < 1_000 || transferProgress.bytes().get() == 0
         ? items
         : items + ", " + ByteSizes.format(transferProgress.bytes().get() * 1_000 / millis) + "/s";
   }

@@ -1,4 +1,4 @@
-package dev.evenkeel.tools.migrate;
+package dev.evenkeel.tools.stream;
 
 import static dev.evenkeel.tools.client.JsonText.object;
 
@@ -6,10 +6,13 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.StreamSource;
+import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,18 +20,43 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A table's stream, read through the Streams API.
-record HttpStream(Endpoint endpoint, String arn) implements StreamSource<HttpStream.StreamRecord> {
+public record HttpStream(Sender sender, String arn)
+    implements StreamSource<HttpStream.StreamRecord> {
+  /// The prefix of the names of the Streams API's operations.
+  public static final String SERVICE = "DynamoDBStreams_20120810.";
+
   private static final List<ApiException.Kind> CONSUMER_ERRORS =
       List.of(
           ApiException.Kind.EXPIRED_ITERATOR,
           ApiException.Kind.TRIMMED_DATA_ACCESS,
           ApiException.Kind.RESOURCE_NOT_FOUND);
 
-  record StreamRecord(String sequenceNumber, Change change) {}
+  /// Sends requests to the Streams API, and retries transient failures.
+  @FunctionalInterface
+  public interface Sender {
+    /// @throws IOException whose cause is a [ClientException] if the request has failed
+    RawJson send(String operation, byte[] request) throws IOException, InterruptedException;
+  }
 
-  boolean isEnabled() throws IOException, InterruptedException {
-    return !Responses.text(describe(object("StreamArn", arn)).get("StreamStatus"))
-        .equals("ENABLING");
+  /// @param json the record as `GetRecords` returned it
+  public record StreamRecord(String sequenceNumber, RawJson json) {}
+
+  /// Returns the URL of the Streams API, which has its own host name in AWS.
+  public static URI url(URI endpoint) {
+    String region = Target.awsRegion(endpoint);
+    if (region == null) {
+      return endpoint;
+    }
+    String host = endpoint.getHost();
+    String service = host.startsWith("dynamodb-fips.") ? "dynamodb-fips." : "dynamodb.";
+    String domain = host.substring(host.indexOf(region + ".")).replace(".vpce.", ".");
+    boolean isDualStack = domain.contains(".api.");
+    return URI.create("https://streams" + (isDualStack ? "-" : ".") + service + domain);
+  }
+
+  /// Returns `ENABLING`, `ENABLED`, `DISABLING` or `DISABLED`.
+  public String status() throws IOException, InterruptedException {
+    return Responses.text(describe(object("StreamArn", arn)).get("StreamStatus"));
   }
 
   @Override
@@ -57,8 +85,8 @@ record HttpStream(Endpoint endpoint, String arn) implements StreamSource<HttpStr
 
   private Map<String, AttributeValue> describe(AttributeValue request)
       throws IOException, InterruptedException {
-    return Responses.members(
-        endpoint.call(Endpoint.STREAMS + "DescribeStream", request).get("StreamDescription"));
+    RawJson response = sender.send(SERVICE + "DescribeStream", JsonText.bytes(request));
+    return Responses.members(RawJson.optional(response.members(), "StreamDescription"));
   }
 
   @Override
@@ -86,27 +114,12 @@ record HttpStream(Endpoint endpoint, String arn) implements StreamSource<HttpStr
         call("GetRecords", object("ShardIterator", iterator, "Limit", limit));
     List<StreamRecord> records = new ArrayList<>();
     for (RawJson record : RawJson.require(page, "Records").elements()) {
-      records.add(parse(record.members()));
+      Map<String, RawJson> body = RawJson.require(record.members(), "dynamodb").members();
+      records.add(
+          new StreamRecord(
+              Responses.text(RawJson.require(body, "SequenceNumber").parse()), record));
     }
     return new Page<>(records, text(RawJson.optional(page, "NextShardIterator")));
-  }
-
-  private static StreamRecord parse(Map<String, RawJson> record) throws IOException {
-    Map<String, RawJson> body = RawJson.require(record, "dynamodb").members();
-    RawJson item = body.getOrDefault("NewImage", Change.NO_ITEM);
-    Change.Kind kind;
-    if (Responses.text(RawJson.require(record, "eventName").parse()).equals("REMOVE")) {
-      kind = record.containsKey("userIdentity") ? Change.Kind.EXPIRE : Change.Kind.DELETE;
-    } else {
-      kind = item.length() > 0 ? Change.Kind.PUT : Change.Kind.FETCH;
-    }
-    long millis =
-        RawJson.optional(body, "ApproximateCreationDateTime") instanceof AttributeValue.N(var time)
-            ? time.movePointRight(3).longValue()
-            : System.currentTimeMillis();
-    return new StreamRecord(
-        Responses.text(RawJson.require(body, "SequenceNumber").parse()),
-        new Change(kind, millis, RawJson.require(body, "Keys"), item));
   }
 
   @Override
@@ -117,10 +130,11 @@ record HttpStream(Endpoint endpoint, String arn) implements StreamSource<HttpStr
   private Map<String, RawJson> call(String operation, AttributeValue request)
       throws IOException, InterruptedException {
     try {
-      return endpoint.send(Endpoint.STREAMS + operation, JsonText.bytes(request)).members();
-    } catch (MigrationException e) {
+      return sender.send(SERVICE + operation, JsonText.bytes(request)).members();
+    } catch (IOException e) {
       for (ApiException.Kind kind : CONSUMER_ERRORS) {
-        if (e.hasCode(kind.shape())) {
+        if (e.getCause() instanceof ClientException failure
+            && failure.code().equals(kind.shape())) {
           throw ApiException.of(kind, e.getMessage());
         }
       }
