@@ -188,7 +188,7 @@ test('a filter suggests attribute names and takes their types', { skip }, async 
   // The link has no results to learn from.
   await page.reload();
   await page.getByLabel('Value type').selectOption('S');
-  await page.getByText('The sampled values of total need the type Number.').waitFor();
+  await page.getByText('To match the sampled values of total, choose the type Number.').waitFor();
   await inspect(page, 'filter');
 });
 

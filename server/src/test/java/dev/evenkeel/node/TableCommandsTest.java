@@ -148,10 +148,10 @@ class TableCommandsTest extends NodeCommands {
     succeed("ttl", "enable", "places", "expires");
     AttributeValue arn =
         Objects.requireNonNull(TableShape.description(client, "places").get("TableArn"));
-    client.call(
+    client.callRaw(
         "TagResource",
-        object("ResourceArn", arn, "Tags", List.of(object("Key", "team", "Value", "maps")))
-            .values());
+        JsonText.bytes(
+            object("ResourceArn", arn, "Tags", List.of(object("Key", "team", "Value", "maps")))));
     String id = TableShape.describe(client, "places").id();
     List<String> definition = definition();
     // These items fill several pages, and an eventually consistent scan would miss them.

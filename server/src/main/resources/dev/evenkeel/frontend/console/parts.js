@@ -122,7 +122,7 @@ export function Question({ title, action, confirm, onClose, onConfirm, children 
   return html`<${Dialog} title=${title} onClose=${onClose}>
     <form id="question" onSubmit=${act}>
       ${children}
-      ${confirm !== undefined && html`<label>Type <strong>${confirm}</strong> to confirm
+      ${confirm !== undefined && html`<label><span>Type <strong>${confirm}</strong> to confirm</span>
         <input value=${typed} autocomplete="off" spellcheck=${false}
           onInput=${(/** @type {any} */ event) => setTyped(event.target.value)} /></label>`}
       <${Problem} error=${work.error} />

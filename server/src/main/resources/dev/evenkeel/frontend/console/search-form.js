@@ -141,7 +141,7 @@ function Filter({ term, attributes, onChange }) {
         onChange=${(/** @type {string} */ chosen) => onChange({ ...term, type: chosen })} />
       <${Value} label="Filter value" term=${term} type=${type} onChange=${onChange} />`}
     <button type="button" class="quiet" aria-label="Remove filter" onClick=${() => onChange(undefined)}>✕</button>
-    ${isMismatch && html`<p class="not-known" role="status">The sampled values of ${term.name} need the type ${
+    ${isMismatch && html`<p class="not-known" role="status">To match the sampled values of ${term.name}, choose the type ${
       fitting.map((each) => FILTER_TYPES[each]).join(' or ')}.</p>`}
   </div>`;
 }

@@ -146,7 +146,7 @@ function IndexInputs({ draft, at, onChange, onRemove }) {
     ${key('range', index.isLocal ? 'Sort key' : 'Sort key (optional)')}
     <${Choice} label="Projection" options=${PROJECTIONS} value=${index.projection}
       onChange=${(/** @type {string} */ projection) => onChange({ projection })} />
-    ${index.projection === 'INCLUDE' && html`<label>Projected attributes, one on each line<textarea rows="2" required
+    ${index.projection === 'INCLUDE' && html`<label>Projected attributes, one on each line<textarea rows="3" required
       spellcheck=${false} value=${index.included}
       onInput=${(/** @type {any} */ event) => onChange({ included: event.target.value })}></textarea></label>`}
     ${!index.isLocal && draft.mode === 'PROVISIONED' && html`<${UnitsInput} value=${index.units}

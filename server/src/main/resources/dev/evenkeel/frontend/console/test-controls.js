@@ -82,7 +82,7 @@ function State({ may, onReset }) {
   };
   return html`<${Card} title="Save and reset">
     <p class="muted">A reset deletes all data, and loads the saved tables, items and triggers. Until you save, it loads
-      the files of <code>--init</code>, if there are any.</p>
+      any files of <code>--init</code>.</p>
     <div class="toolbar">
       ${may('Save') && html`<button type="button" disabled=${work.busy} onClick=${() => run('Save', 'Saved')}>Save current state</button>`}
       ${may('Reset') && html`<button type="button" class="danger" disabled=${work.busy} onClick=${() => setAsking(true)}>Reset…</button>`}

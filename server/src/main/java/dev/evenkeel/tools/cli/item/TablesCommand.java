@@ -88,7 +88,8 @@ public final class TablesCommand extends ClientCommand {
   private static TextTable describe(
       DynamoClient client, String name, TableShape shape, AttributeValue description)
       throws ClientException, InterruptedException {
-    TextTable lines = new TextTable();
+    // A truncated name or ARN could not be copied.
+    TextTable lines = new TextTable(Integer.MAX_VALUE);
     lines.add(List.of("table", shape.name()));
     lines.add(List.of("status", shape.status()));
     lines.add(List.of("key", formatKey(shape, shape.keys())));
