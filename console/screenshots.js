@@ -25,7 +25,13 @@ let isLoading = true;
 
 /** @param {number} at */
 const startNode = (at) => evenkeel('start', '--node', at + 1, '--nodes', members, '--port', ports[at],
-  '--data-dir', `node-${at + 1}`, '--partitions', 8, '--exit-with-parent');
+  '--data-dir', `node-${at + 1}`, '--archive', 'file:archive', '--partitions', 8, '--exit-with-parent');
+
+/** Runs a command against the cluster. @param {string[]} words */
+async function command(...words) {
+  const [status] = await once(evenkeel(...words, '--endpoint', endpoint), 'exit');
+  assert.equal(status, 0, `evenkeel ${words.join(' ')} failed`);
+}
 
 const untilHealthy = () => until(async () => (await (await fetch(`${endpoint}/status`)).json()).state === 'sound');
 
@@ -46,7 +52,7 @@ function order(at) {
     customer: customerId(at),
     placed: { S: new Date(Date.UTC(2026, round, 1 + (at * 7) % 27, 8 + at % 13, at % 59)).toISOString().slice(0, 16) },
     status: { S: round === ORDERS_EACH - 1 ? 'paid' : cycle(['delivered', 'delivered', 'returned', 'delivered', 'delivered'], round) },
-    total: { N: (19.9 + (at * 37) % 173).toFixed(2) },
+    total: { N: (19.95 + (at * 37) % 173).toFixed(2) },
     city: { S: cycle(['Porto', 'Lisbon', 'Porto'], round) },
     products: { L: [at, at + 3].slice(0, 1 + round % 2).map((each) => ({ S: cycle(products, each) })) },
   };
@@ -71,6 +77,7 @@ async function createShop() {
   await createTable(endpoint, 'carts');
   await fill('customers', CUSTOMERS, customer);
   await fill('orders', CUSTOMERS * ORDERS_EACH, order);
+  await command('backup', 'schedule', 'nightly', 'orders', 'customers', '--cron', '0 3 * * ? *', '--keep', '30d');
 }
 
 /**
@@ -90,8 +97,8 @@ function startTraffic() {
   load('GetItem', 80, (at) => ({ TableName: 'customers', Key: { id: customerId(at) } }));
   load('GetItem', 40, (at) => ({ TableName: 'carts', Key: at % 2 === 0 ? HOT_CART : { id: customerId(at) } }));
   load('PutItem', 10, (at) => ({ TableName: 'orders', Item: order(at % (CUSTOMERS * ORDERS_EACH)) }));
-  load('PutItem', 20, (at) => ({ TableName: 'carts', Item: { id: customerId(at), lines: { S: 'x'.repeat(6000) } } }));
-  load('PutItem', 20, () => ({ TableName: 'carts', Item: { ...HOT_CART, lines: { S: 'x'.repeat(28_000) } } }));
+  load('PutItem', 20, (at) => ({ TableName: 'carts', Item: { id: customerId(at), lines: { S: 'x'.repeat(900) } } }));
+  load('PutItem', 10, () => ({ TableName: 'carts', Item: { ...HOT_CART, lines: { S: 'x'.repeat(28_000) } } }));
 }
 
 /**
@@ -144,8 +151,7 @@ async function runCluster() {
   await createShop();
   startTraffic();
   await sleep((WARM_UP_SECONDS + 70) * 1000);
-  const split = evenkeel('split', 'carts', '--at', JSON.stringify(HOT_CART), '--endpoint', endpoint);
-  assert.deepEqual(await once(split, 'exit'), [0, null], 'evenkeel split failed');
+  await command('split', 'carts', '--at', JSON.stringify(HOT_CART));
   await sleep(70_000);
   await kill(nodes[2]);
   await sleep(60_000);
