@@ -119,6 +119,10 @@ public final class SettingKeys {
           value -> value.integer(TABLES_SETTING_MAX),
           "Maximum number of tables (default: {default}).");
 
+  /// The system property that the launcher sets to [#MEMORY] in megabytes, or to `auto` if the JVM
+  /// has sized the heap.
+  public static final String MEMORY_PROPERTY = "evenkeel.memory";
+
   /// The launcher, `packaging/run`, applies it before the JVM starts.
   public static final SettingKey<Long> MEMORY =
       define(
@@ -182,7 +186,7 @@ public final class SettingKeys {
           "rebuild-after",
           "DURATION",
           "10m",
-          SettingValue::duration,
+          value -> value.durationUpTo(7),
           "Time that a failed node has to return before its replicas are rebuilt on other nodes (default: {default}).");
 
   public static final SettingKey<Duration> SHARD_LIFETIME =
@@ -191,7 +195,7 @@ public final class SettingKeys {
           "shard-lifetime",
           "DURATION",
           "4h",
-          SettingValue::duration,
+          value -> value.durationUpTo(1),
           "Time after its first record at which a stream's shard is closed and gets a child; 0 for never (default: {default}, or 0 for data from before release 0.6.0).");
 
   public static final SettingKey<Duration> TTL_DELAY =
@@ -200,7 +204,7 @@ public final class SettingKeys {
           "ttl-delay",
           "DURATION",
           "0",
-          SettingValue::duration,
+          value -> value.durationUpTo(35),
           "Time for which an expired item stays before Time to Live deletes it (default: {default}).");
 
   public static final SettingKey<Duration> SCRUB_INTERVAL =
