@@ -236,8 +236,9 @@ test('adds a fault, shows its strikes and clears it', { skip }, async () => {
   const put = () => api('PutItem', { TableName: 'sales', Item: { id: { S: 'new' } } });
   await page.follow(page.getByRole('link', { name: 'Test controls' }));
   await button('Add fault').waitFor();
-  const documented = readFileSync(new URL('../../docs/develop/test-controls.md', import.meta.url), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
-  assert.deepEqual(await page.getByLabel('Kind').locator('option').allInnerTexts(), [...documented].map(([, kind]) => kind));
+  const source = readFileSync(new URL('../../server/src/main/java/dev/evenkeel/data/model/FaultKind.java', import.meta.url), 'utf8');
+  assert.deepEqual(await page.getByLabel('Kind').locator('option').allInnerTexts(),
+    [...source.matchAll(/^ {2}([A-Z_]+)[,;]$/gm)].map(([, kind]) => kind.toLowerCase().replaceAll('_', '-')));
   await page.getByLabel('Kind').selectOption('unprocessed');
   await page.getByLabel('Table', { exact: true }).fill('sales');
   await page.getByLabel('Operation').fill('PutItem');
