@@ -129,7 +129,7 @@ test('reports no success if emptying fails or is stopped', { skip }, async () =>
   await fault('throttle', { Operation: 'BatchWriteItem' });
   await button('Empty table').click();
   await button('Stop').click();
-  await page.getByText('Stopped after deleting at least 0 items.').waitFor();
+  await page.getByText('Stopped. Items may remain in the table.').waitFor();
   await button('Done').click();
 });
 

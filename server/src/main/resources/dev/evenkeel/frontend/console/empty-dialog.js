@@ -100,7 +100,7 @@ export function Empty({ schema, onClose, onDone }) {
   return html`<${Dialog} title=${`Empty ${table}`} onClose=${close}>
     ${work.busy && html`<progress max=${Math.max(deleted, description.ItemCount || 1)} value=${deleted} aria-label="Progress"></progress>`}
     <p role="status">${work.busy ? `Deleting… ${items} so far.`
-      : work.result ? `Deleted ${items}.` : `Stopped after deleting at least ${items}. Items may remain in the table.`}</p>
+      : work.result ? `Deleted ${items}.` : `Stopped${deleted > 0 ? ` after ${items}` : ''}. Items may remain in the table.`}</p>
     <${Problem} error=${work.error} />
     <div class="actions"><button type="button" class="primary" onClick=${close}>${work.busy ? 'Stop' : 'Done'}</button></div>
   </${Dialog}>`;

@@ -72,8 +72,7 @@ public final class TruncateCommand extends ClientCommand {
       try {
         truncation.run(deleted);
       } catch (ClientException failure) {
-        line.print(
-            "stopped after deleting at least " + line.summary() + "; items may remain in " + table);
+        line.print("stopped after " + line.summary() + "; items may remain in " + table);
         throw failure;
       }
     }
