@@ -1,6 +1,6 @@
 // Takes the console's screenshots in docs/images from a cluster of three processes.
 //
-// The charts show the last five minutes, so a shop's traffic runs for that long. Meanwhile, a hot partition is split,
+// A shop's traffic runs throughout. In the last five minutes, which the charts show, a hot partition is split,
 // and the node of one zone is killed and restarted.
 
 import assert from 'node:assert/strict';
@@ -15,8 +15,11 @@ const CUSTOMERS = 200;
 const ORDERS_EACH = 12;
 const HOT_CART = { id: { S: 'customer-17' } };
 
-/** The Java compiler's warm-up must end before the five minutes of the charts begin. */
-const WARM_UP_SECONDS = 60;
+/**
+ * The traffic before the five minutes of the charts. The JVMs warm up meanwhile. The availability counts all requests
+ * since the start, so in a shorter run the few writes that the crash interrupts would exceed the error budget.
+ */
+const WARM_UP_SECONDS = 420;
 
 const ports = await Promise.all(Array.from({ length: 6 }, freePort));
 const endpoint = `http://127.0.0.1:${ports[0]}`;
