@@ -42,6 +42,9 @@ import static dev.evenkeel.config.SettingKeys.IN_MEMORY;
 import static dev.evenkeel.config.SettingKeys.JOIN;
 import static dev.evenkeel.config.SettingKeys.KEEP_VERSION;
 import static dev.evenkeel.config.SettingKeys.KEY;
+import static dev.evenkeel.config.SettingKeys.KINESIS_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.KINESIS_PROFILE;
+import static dev.evenkeel.config.SettingKeys.KINESIS_STREAMS;
 import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
 import static dev.evenkeel.config.SettingKeys.LIKE_AWS;
@@ -77,6 +80,9 @@ import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
 import static dev.evenkeel.config.SettingKeys.SHARD_LIFETIME;
 import static dev.evenkeel.config.SettingKeys.SHORT_RETENTION;
 import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
+import static dev.evenkeel.config.SettingKeys.SQS_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.SQS_PROFILE;
+import static dev.evenkeel.config.SettingKeys.SQS_QUEUES;
 import static dev.evenkeel.config.SettingKeys.STOP_WAIT;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.TEST_CONTROLS;
@@ -89,11 +95,13 @@ import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.platform.encryption.KeySource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -182,7 +190,12 @@ public final class SettingsReader {
         archive,
         archiveLimits(archive),
         buckets,
-        new FunctionSettings(get(FUNCTIONS), get(FUNCTION_TIMEOUT), get(FUNCTION_CONCURRENCY)),
+        new FunctionSettings(
+            get(FUNCTIONS),
+            get(FUNCTION_TIMEOUT),
+            get(FUNCTION_CONCURRENCY),
+            service(KINESIS_STREAMS, KINESIS_ENDPOINT, KINESIS_PROFILE),
+            service(SQS_QUEUES, SQS_ENDPOINT, SQS_PROFILE)),
         serverTls(),
         member,
         sites,
@@ -456,6 +469,16 @@ public final class SettingsReader {
         get(ARCHIVE_INTERVAL),
         get(ARCHIVE_COMPARED),
         get(BACKUP_MAX));
+  }
+
+  private ServiceSettings service(
+      SettingKey<Set<String>> names, SettingKey<URI> endpoint, SettingKey<String> profile)
+      throws CommandException {
+    if (!get(names).isEmpty() && !isSet(endpoint)) {
+      throw error(names, " requires an endpoint; pass --" + endpoint.name());
+    }
+    return new ServiceSettings(
+        get(names), isSet(endpoint) ? get(endpoint) : null, isSet(profile) ? get(profile) : null);
   }
 
   private @Nullable ServerTls serverTls() throws CommandException {

@@ -84,6 +84,11 @@ public final class AwsImitation implements Imitation, IndexDelays {
   }
 
   @Override
+  public Duration transitionTime() {
+    return isStarted ? Transitions.DURATION : Duration.ZERO;
+  }
+
+  @Override
   public boolean isChangingInsights(long id) {
     return transitions.isChangingInsights(id);
   }

@@ -6,7 +6,6 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
-import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.replication.partition.SplitRecord;
 import dev.evenkeel.service.archive.ArchivedCopies;
@@ -122,10 +121,13 @@ final class SalvagedPartitions {
 
   /// The time must follow the start of the stream, so that the children's shards have parents.
   private static long doneMillis(SalvagedGroup parent, Split split) {
-    @Nullable StreamSettings stream = parent.schema().stream();
-    return Math.max(
-        Math.max(split.millis(), TimeUnit.MICROSECONDS.toMillis(parent.state().newestCommit())),
-        stream == null ? 0 : TableStreams.createdMillis(stream.label()) + 1);
+    return Stream.concat(
+            Stream.ofNullable(parent.schema().stream()),
+            Stream.ofNullable(parent.schema().capture()))
+        .mapToLong(stream -> TableStreams.createdMillis(stream.label()) + 1)
+        .reduce(
+            Math.max(split.millis(), TimeUnit.MICROSECONDS.toMillis(parent.state().newestCommit())),
+            Math::max);
   }
 
   private List<SalvagedGroup> salvageChildren(

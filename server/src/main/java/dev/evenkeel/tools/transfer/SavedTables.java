@@ -54,7 +54,8 @@ public final class SavedTables {
       TableDefinition definition,
       List<AttributeValue> tags,
       List<byte[]> batches,
-      List<Map<String, AttributeValue>> triggers) {}
+      List<Map<String, AttributeValue>> triggers,
+      @Nullable DestinationSetup destination) {}
 
   private final List<Table> tables = new ArrayList<>();
   private long bytes;
@@ -119,7 +120,8 @@ public final class SavedTables {
                 .map(Responses::members)
                 .filter(each -> text(each.get("EventSourceArn")).equals(stream))
                 .map(SavedTables::trigger)
-                .toList()));
+                .toList(),
+            DestinationSetup.of(name, server)));
   }
 
   /// The function has already received the saved items, so its trigger starts after them.
@@ -234,6 +236,11 @@ public final class SavedTables {
     @Nullable AttributeValue expiry = table.definition.expiry();
     if (expiry != null) {
       server.call("UpdateTimeToLive", object("TableName", name, TableDefinition.EXPIRY, expiry));
+    }
+    if (table.destination != null) {
+      // The data stream has already received the saved items. A failure shows in the destination's
+      // status.
+      var _ = table.destination.enable(server);
     }
     // A tag can make the table throttle, so the tags follow the items.
     if (!table.tags.isEmpty()) {

@@ -13,9 +13,7 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
-import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -148,8 +146,7 @@ public final class SplitCoordinator implements JobSource {
   /// Returns the split's completion time. It is always later than the start of the current stream,
   /// regardless of the clock, so that the children's shards have parents.
   private long doneMillis(Table table) {
-    @Nullable StreamSettings stream = table.derivedState().streams().latest();
-    long streamStart = stream == null ? 0 : TableStreams.createdMillis(stream.label());
+    long streamStart = table.derivedState().streams().latestStartMillis();
     return Math.max(clock.wallMillis(), streamStart + 1);
   }
 

@@ -10,6 +10,7 @@ import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -23,11 +24,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the operations on triggers, and defines the short ones.
+/// Creates the operations on triggers and Kinesis destinations, and defines the short ones.
 public final class TriggerOperations {
   private static final Structure.Builder BY_ID_INPUT = Structure.of("EventSourceMappingRequest");
   private static final Member<String> ID = BY_ID_INPUT.required("UUID", Mappings.UUID_SHAPE);
@@ -67,13 +67,17 @@ public final class TriggerOperations {
     this.mappings = mappings;
   }
 
-  /// @param uuids returns a random UUID
   public static List<Operation> of(
-      Triggers triggers, Authorizer authorizer, ClusterVersion version, Supplier<String> uuids) {
+      Triggers triggers, Authorizer authorizer, ClusterVersion version, TableService tables) {
     Mappings mappings = new Mappings(triggers, authorizer, version);
     TriggerOperations own = new TriggerOperations(mappings);
+    DestinationOperations kinesis = new DestinationOperations(triggers, version, tables);
     return Stream.<Operation.Blocking>of(
-            new CreateEventSourceMapping(mappings, uuids),
+            kinesis.enable(),
+            kinesis.update(),
+            kinesis.disable(),
+            kinesis.describe(),
+            new CreateEventSourceMapping(mappings, tables.ids()::table),
             new UpdateEventSourceMapping(mappings),
             new ListEventSourceMappings(mappings),
             new OnMapping(
@@ -129,7 +133,7 @@ public final class TriggerOperations {
         request.has(TABLE) ? context.arns().tableName(request.need(TABLE)) : null;
     JsonOut out = JsonOut.start();
     out.strings("functions", List.copyOf(context.options().functions().names())).array("triggers");
-    for (Trigger trigger : mappings.triggers().store().all()) {
+    for (Trigger trigger : mappings.triggers().store().mappings()) {
       if (table == null || table.equals(trigger.table())) {
         write(mappings.triggers().status(trigger), context.nowMillis(), out.object());
         out.end();
