@@ -42,6 +42,10 @@ SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %.java %/release-check,$
 EXAMPLES := conformance/src/test/applications/examples
 JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.js $(EXAMPLES)/vitest/*.js \
   examples/shop/src examples/shop/test
+# The console's files that are newer than its formatter. Prettier must not change the spaces in their HTML.
+CONSOLE := console/screenshots.js console/test/everyday.test.js console/test/servers.js \
+  $(addprefix server/src/main/resources/dev/evenkeel/frontend/console/, \
+    attributes.js cluster/disaster.js empty-dialog.js requests.js test-controls.js)
 PYTHON := clients/python/evenkeel packaging/wheel.py scripts/release-check
 RUFF := --no-cache --config clients/python/ruff.toml $(PYTHON) $(EXAMPLES)/pytest
 NPM_BIN := clients/npm/node_modules/.bin
@@ -106,6 +110,7 @@ check-scripts: ## check the build's shell scripts with shfmt and ShellCheck
 check-launchers: ## check the npm and Python packages with Prettier, ESLint, TypeScript, Ruff and mypy
 	npm --prefix clients/npm ci --prefer-offline --no-audit --no-fund
 	$(NPM_BIN)/prettier --config clients/npm/prettier.json --check $(JAVASCRIPT) clients/npm/types
+	$(NPM_BIN)/prettier --config clients/npm/prettier.json --embedded-language-formatting=off --check $(CONSOLE)
 	$(NPM_BIN)/eslint --config clients/npm/eslint.config.mjs --max-warnings 0 $(JAVASCRIPT)
 	$(NPM_BIN)/tsc --project clients/npm
 	npm --prefix examples/shop ci --prefer-offline --no-audit --no-fund

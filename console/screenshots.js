@@ -27,8 +27,23 @@ const members = ['a', 'b', 'c'].map((zone, at) => `${at + 1}=${zone}@127.0.0.1:$
 let isLoading = true;
 
 /** @param {number} at */
-const startNode = (at) => evenkeel('start', '--node', at + 1, '--nodes', members, '--port', ports[at],
-  '--data-dir', `node-${at + 1}`, '--archive', 'file:archive', '--partitions', 8, '--exit-with-parent');
+const startNode = (at) =>
+  evenkeel(
+    'start',
+    '--node',
+    at + 1,
+    '--nodes',
+    members,
+    '--port',
+    ports[at],
+    '--data-dir',
+    `node-${at + 1}`,
+    '--archive',
+    'file:archive',
+    '--partitions',
+    8,
+    '--exit-with-parent',
+  );
 
 /** Runs a command against the cluster. @param {string[]} words */
 async function command(...words) {
@@ -45,7 +60,10 @@ const cycle = (all, at) => all[at % all.length];
 const customerId = (at) => ({ S: `customer-${at % CUSTOMERS}` });
 
 /** @param {number} at */
-const customer = (at) => ({ id: customerId(at), name: { S: cycle(['Ana Silva', 'Li Wei', 'Omar Haddad', 'Eva Novak'], at) } });
+const customer = (at) => ({
+  id: customerId(at),
+  name: { S: cycle(['Ana Silva', 'Li Wei', 'Omar Haddad', 'Eva Novak'], at) },
+});
 
 /** @param {number} at */
 function order(at) {
@@ -53,28 +71,44 @@ function order(at) {
   const products = ['Teapot', 'Desk lamp', 'Notebook', 'Backpack', 'Wool socks', 'Kettle', 'Headphones'];
   return {
     customer: customerId(at),
-    placed: { S: new Date(Date.UTC(2026, round, 1 + (at * 7) % 27, 8 + at % 13, at % 59)).toISOString().slice(0, 16) },
-    status: { S: round === ORDERS_EACH - 1 ? 'paid' : cycle(['delivered', 'delivered', 'returned', 'delivered', 'delivered'], round) },
-    total: { N: (19.95 + (at * 37) % 173).toFixed(2) },
+    placed: {
+      S: new Date(Date.UTC(2026, round, 1 + ((at * 7) % 27), 8 + (at % 13), at % 59)).toISOString().slice(0, 16),
+    },
+    status: {
+      S:
+        round === ORDERS_EACH - 1
+          ? 'paid'
+          : cycle(['delivered', 'delivered', 'returned', 'delivered', 'delivered'], round),
+    },
+    total: { N: (19.95 + ((at * 37) % 173)).toFixed(2) },
     city: { S: cycle(['Porto', 'Lisbon', 'Porto'], round) },
-    products: { L: [at, at + 3].slice(0, 1 + round % 2).map((each) => ({ S: cycle(products, each) })) },
+    products: { L: [at, at + 3].slice(0, 1 + (round % 2)).map((each) => ({ S: cycle(products, each) })) },
   };
 }
 
 /** @param {string} table @param {number} total @param {(at: number) => object} itemAt */
 async function fill(table, total, itemAt) {
   for (let at = 0; at < total; at += 20) {
-    await Promise.all(Array.from({ length: 20 }, (_, each) => call(endpoint, 'PutItem', { TableName: table, Item: itemAt(at + each) })));
+    await Promise.all(
+      Array.from({ length: 20 }, (_, each) => call(endpoint, 'PutItem', { TableName: table, Item: itemAt(at + each) })),
+    );
   }
 }
 
 async function createShop() {
-  const keys = (/** @type {string} */ hash) =>
-    [{ AttributeName: hash, KeyType: 'HASH' }, { AttributeName: 'placed', KeyType: 'RANGE' }];
+  const keys = (/** @type {string} */ hash) => [
+    { AttributeName: hash, KeyType: 'HASH' },
+    { AttributeName: 'placed', KeyType: 'RANGE' },
+  ];
   await createTable(endpoint, 'orders', {
     KeySchema: keys('customer'),
-    AttributeDefinitions: ['customer', 'placed', 'status'].map((AttributeName) => ({ AttributeName, AttributeType: 'S' })),
-    GlobalSecondaryIndexes: [{ IndexName: 'by-status', KeySchema: keys('status'), Projection: { ProjectionType: 'ALL' } }],
+    AttributeDefinitions: ['customer', 'placed', 'status'].map((AttributeName) => ({
+      AttributeName,
+      AttributeType: 'S',
+    })),
+    GlobalSecondaryIndexes: [
+      { IndexName: 'by-status', KeySchema: keys('status'), Projection: { ProjectionType: 'ALL' } },
+    ],
   });
   await createTable(endpoint, 'customers');
   await createTable(endpoint, 'carts');
@@ -112,12 +146,14 @@ function startTraffic() {
  */
 async function save(page, name, last) {
   await page.waitForFunction(() => !document.querySelector('.loading'));
-  const { y, height } = await last.boundingBox() ?? assert.fail(`${name} is not shown`);
+  const { y, height } = (await last.boundingBox()) ?? assert.fail(`${name} is not shown`);
   for (const colorScheme of /** @type {const} */ (['light', 'dark'])) {
     await page.emulateMedia({ colorScheme });
     const input = await page.screenshot({ clip: { x: 0, y: 0, width: 1280, height: Math.ceil(y + height) + 14 } });
-    writeFileSync(new URL(`../docs/images/${name}-${colorScheme}.png`, import.meta.url),
-      execFileSync('pngquant', ['--nofs', '--speed', '1', '--strip', '-'], { input }));
+    writeFileSync(
+      new URL(`../docs/images/${name}-${colorScheme}.png`, import.meta.url),
+      execFileSync('pngquant', ['--nofs', '--speed', '1', '--strip', '-'], { input }),
+    );
   }
 }
 
@@ -168,8 +204,10 @@ try {
   execFileSync('pngquant', ['--version']);
   await runCluster();
   const browser = await chromium.launch({ executablePath: browserPath });
-  await browser.newPage({ viewport: { width: 1280, height: 1600 }, reducedMotion: 'reduce' })
-    .then(takePictures).finally(() => browser.close());
+  await browser
+    .newPage({ viewport: { width: 1280, height: 1600 }, reducedMotion: 'reduce' })
+    .then(takePictures)
+    .finally(() => browser.close());
 } finally {
   isLoading = false;
   await cleanUp();

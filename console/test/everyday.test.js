@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, test } from 'node:test';
 import { call, createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, until } from './harness.js';
 
-const page = skip || await newPage();
+const page = skip || (await newPage());
 const { button } = page;
 const endpoint = `http://127.0.0.1:${await freePort()}`;
 
@@ -27,8 +27,9 @@ const countOf = async (TableName) => (await api('Scan', { TableName, ConsistentR
 /** @param {string} table @param {number} total @param {(at: number) => object} itemAt */
 async function fill(table, total, itemAt) {
   for (let from = 0; from < total; from += 25) {
-    const batch = Array.from({ length: Math.min(25, total - from) },
-      (_, at) => ({ PutRequest: { Item: itemAt(from + at) } }));
+    const batch = Array.from({ length: Math.min(25, total - from) }, (_, at) => ({
+      PutRequest: { Item: itemAt(from + at) },
+    }));
     assert.deepEqual((await api('BatchWriteItem', { RequestItems: { [table]: batch } })).UnprocessedItems, {});
   }
 }
@@ -82,8 +83,10 @@ test('creates a table with its indexes in one form', { skip }, async () => {
 
   const table = await describe('orders');
   const keys = (/** @type {any} */ index) => index.KeySchema.map((/** @type {any} */ key) => key.AttributeName);
-  assert.deepEqual(table.AttributeDefinitions.map((/** @type {any} */ each) => `${each.AttributeName}:${each.AttributeType}`).sort(),
-    ['a.b:N', 'name:S', 'status:S', 'total:N']);
+  assert.deepEqual(
+    table.AttributeDefinitions.map((/** @type {any} */ each) => `${each.AttributeName}:${each.AttributeType}`).sort(),
+    ['a.b:N', 'name:S', 'status:S', 'total:N'],
+  );
   assert.deepEqual(table.GlobalSecondaryIndexes.map(keys), [['status', 'a.b']]);
   assert.deepEqual(table.LocalSecondaryIndexes.map(keys), [['name', 'total']]);
   assert.deepEqual(table.GlobalSecondaryIndexes[0].Projection.NonKeyAttributes.sort(), ['say "a, b"', 'total']);
@@ -95,11 +98,18 @@ test('empties a table of several pages despite faults, and keeps its definition'
   const { TableArn: ResourceArn } = await describe(TableName);
   await api('UpdateTimeToLive', { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName: 'expires' } });
   await api('TagResource', { ResourceArn, Tags: [{ Key: 'team', Value: 'shop' }] });
-  const definition = async () => JSON.stringify([await describe(TableName), await api('DescribeTimeToLive', { TableName }),
-    await api('ListTagsOfResource', { ResourceArn })], (name, value) => (/ItemCount|SizeBytes/.test(name) ? 0 : value));
+  const definition = async () =>
+    JSON.stringify(
+      [
+        await describe(TableName),
+        await api('DescribeTimeToLive', { TableName }),
+        await api('ListTagsOfResource', { ResourceArn }),
+      ],
+      (name, value) => (/ItemCount|SizeBytes/.test(name) ? 0 : value),
+    );
   const before = await definition();
   await fault('stale-read', { TableName });
-  await fill(TableName, 2100, (at) => ({ 'name': { S: `customer-${at % 50}` }, 'a.b': { N: String(at) } }));
+  await fill(TableName, 2100, (at) => ({ name: { S: `customer-${at % 50}` }, 'a.b': { N: String(at) } }));
   await askToEmpty(TableName);
   await inspect(page, 'empty-question');
   assert.equal(await countOf(TableName), 2100);
@@ -163,21 +173,48 @@ test('does not empty a table that is protected or was replaced after the questio
 test('a filter suggests attribute names and takes their types', { skip }, async () => {
   const odd = '<b>"it\'s" `x`[0]';
   await createTable(endpoint, 'sales');
-  await fill('sales', 10, (at) => ({ 'id': { S: `sale-${at}` }, 'total': { N: String(at * 10) }, 'zip': { S: String(4000 + at) },
-    'paid': { BOOL: at < 2 }, 'size': { M: { width: { N: String(at) } } }, 'a.b': { N: String(at) }, [odd]: { N: String(at) },
-    'codes': { NS: [String(at % 2)] } }));
+  await fill('sales', 10, (at) => ({
+    id: { S: `sale-${at}` },
+    total: { N: String(at * 10) },
+    zip: { S: String(4000 + at) },
+    paid: { BOOL: at < 2 },
+    size: { M: { width: { N: String(at) } } },
+    'a.b': { N: String(at) },
+    [odd]: { N: String(at) },
+    codes: { NS: [String(at % 2)] },
+  }));
   await visit('table/sales');
   await button('Add filter').click();
-  const suggestions = () => page.locator('#attributes option').evaluateAll((/** @type {HTMLOptionElement[]} */ options) =>
-    options.map(({ value, label }) => `${value}: ${label}`).sort());
+  const suggestions = () =>
+    page
+      .locator('#attributes option')
+      .evaluateAll((/** @type {HTMLOptionElement[]} */ options) =>
+        options.map(({ value, label }) => `${value}: ${label}`).sort(),
+      );
   const quoted = '`<b>"it\'s" ``x``[0]`';
   await until(async () => (await suggestions()).length > 1);
-  assert.deepEqual(await suggestions(), [`${quoted}: Number`, '`a.b`: Number', 'codes: Number set', 'id: String', 'paid: Boolean',
-    'size.width: Number', 'size: Map', 'total: Number', 'zip: String']);
+  assert.deepEqual(await suggestions(), [
+    `${quoted}: Number`,
+    '`a.b`: Number',
+    'codes: Number set',
+    'id: String',
+    'paid: Boolean',
+    'size.width: Number',
+    'size: Map',
+    'total: Number',
+    'zip: String',
+  ]);
 
-  for (const [name, operator, value, found] of [['total', '>', '50', '4 items'], ['zip', '=', '4003', '1 item'],
-    ['paid', '=', 'true', '2 items'], ['size.width', '<', '3', '3 items'], ['a.b', '<', '6', '6 items'],
-    [quoted, '<', '7', '7 items'], ['codes', 'contains', '1', '5 items'], ['total', '>', '900', '0 items']]) {
+  for (const [name, operator, value, found] of [
+    ['total', '>', '50', '4 items'],
+    ['zip', '=', '4003', '1 item'],
+    ['paid', '=', 'true', '2 items'],
+    ['size.width', '<', '3', '3 items'],
+    ['a.b', '<', '6', '6 items'],
+    [quoted, '<', '7', '7 items'],
+    ['codes', 'contains', '1', '5 items'],
+    ['total', '>', '900', '0 items'],
+  ]) {
     await page.getByLabel('Filter attribute').fill(name);
     await page.getByLabel('Filter condition').selectOption(operator);
     await page.getByLabel('Filter value').fill(value);
@@ -194,7 +231,11 @@ test('a filter suggests attribute names and takes their types', { skip }, async 
 
 test('a PartiQL filter keeps reading, and its pages lose no item', { skip }, async () => {
   await createTable(endpoint, 'haystack');
-  await fill('haystack', 700, (at) => ({ id: { S: `straw-${at}` }, n: { N: String(at) }, note: { S: 'x'.repeat(4000) } }));
+  await fill('haystack', 700, (at) => ({
+    id: { S: `straw-${at}` },
+    n: { N: String(at) },
+    note: { S: 'x'.repeat(4000) },
+  }));
   const run = async (/** @type {string} */ condition) => {
     await page.getByLabel('Statement').fill(`SELECT id FROM haystack WHERE ${condition}`);
     await page.follow(button('Run'));
@@ -208,9 +249,11 @@ test('a PartiQL filter keeps reading, and its pages lose no item', { skip }, asy
   await run('n < 250');
   const seen = [];
   for (const isLast of [false, false, true]) {
-    await until(async () => !seen.includes((await ids())[0])
-      && await page.getByText(isLast ? /^50 items/ : /^100 items/).isVisible());
-    seen.push(...await ids());
+    await until(
+      async () =>
+        !seen.includes((await ids())[0]) && (await page.getByText(isLast ? /^50 items/ : /^100 items/).isVisible()),
+    );
+    seen.push(...(await ids()));
     await (isLast ? page.getByText('end of results').waitFor() : button('Next →').click());
   }
   assert.equal(new Set(seen).size, 250);
@@ -225,20 +268,35 @@ test('a PartiQL filter keeps reading, and its pages lose no item', { skip }, asy
   await page.getByText('end of results').waitFor();
 });
 
-test('a test server lists its tables before the operators\' pages', { skip }, async () => {
+test("a test server lists its tables before the operators' pages", { skip }, async () => {
   await page.reload();
   await page.getByRole('link', { name: 'sales' }).waitFor();
-  assert.deepEqual(await page.locator('#sidebar a').allInnerTexts(), ['Tables', ...(await api('ListTables')).TableNames,
-    'PartiQL', 'Requests', 'Test controls', 'Overview', 'Cluster', 'Slow requests', 'Verification', 'Backups']);
+  assert.deepEqual(await page.locator('#sidebar a').allInnerTexts(), [
+    'Tables',
+    ...(await api('ListTables')).TableNames,
+    'PartiQL',
+    'Requests',
+    'Test controls',
+    'Overview',
+    'Cluster',
+    'Slow requests',
+    'Verification',
+    'Backups',
+  ]);
 });
 
 test('adds a fault, shows its strikes and clears it', { skip }, async () => {
   const put = () => api('PutItem', { TableName: 'sales', Item: { id: { S: 'new' } } });
   await page.follow(page.getByRole('link', { name: 'Test controls' }));
   await button('Add fault').waitFor();
-  const source = readFileSync(new URL('../../server/src/main/java/dev/evenkeel/data/model/FaultKind.java', import.meta.url), 'utf8');
-  assert.deepEqual(await page.getByLabel('Kind').locator('option').allInnerTexts(),
-    [...source.matchAll(/^ {2}([A-Z_]+)[,;]$/gm)].map(([, kind]) => kind.toLowerCase().replaceAll('_', '-')));
+  const source = readFileSync(
+    new URL('../../server/src/main/java/dev/evenkeel/data/model/FaultKind.java', import.meta.url),
+    'utf8',
+  );
+  assert.deepEqual(
+    await page.getByLabel('Kind').locator('option').allInnerTexts(),
+    [...source.matchAll(/^ {2}([A-Z_]+)[,;]$/gm)].map(([, kind]) => kind.toLowerCase().replaceAll('_', '-')),
+  );
   await page.getByLabel('Kind').selectOption('unprocessed');
   await page.getByLabel('Table', { exact: true }).fill('sales');
   await page.getByLabel('Operation').fill('PutItem');
@@ -251,7 +309,10 @@ test('adds a fault, shows its strikes and clears it', { skip }, async () => {
   const active = page.getByRole('region', { name: 'Faults', exact: true });
   await active.getByRole('row', { name: 'error sales PutItem 5 50% 0' }).waitFor();
 
-  assert.deepEqual((await Promise.allSettled([put(), put()])).map(({ status }) => status).sort(), ['fulfilled', 'rejected']);
+  assert.deepEqual((await Promise.allSettled([put(), put()])).map(({ status }) => status).sort(), [
+    'fulfilled',
+    'rejected',
+  ]);
   await active.getByRole('row', { name: 'error sales PutItem 5 50% 1' }).waitFor();
   await inspect(page, 'test-controls');
   await button('Clear all').click();

@@ -13,9 +13,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 export const COMMAND = process.env.EVENKEEL_COMMAND?.split('\n') ?? [];
 
-export const browserPath = [process.env.CHROMIUM ?? '', ...(process.env.PATH ?? '').split(delimiter)
-  .flatMap((directory) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(directory, name)))]
-  .find((path) => path !== '' && existsSync(path));
+export const browserPath = [
+  process.env.CHROMIUM ?? '',
+  ...(process.env.PATH ?? '')
+    .split(delimiter)
+    .flatMap((directory) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(directory, name))),
+].find((path) => path !== '' && existsSync(path));
 
 const directory = mkdtempSync(join(tmpdir(), 'evenkeel-console'));
 
@@ -51,14 +54,19 @@ export async function call(endpoint, operation, body) {
  * @param {string} endpoint @param {string} TableName @param {object} [more] other members of the request
  */
 export async function createTable(endpoint, TableName, more = {}) {
-  await call(endpoint, 'CreateTable', { TableName, BillingMode: 'PAY_PER_REQUEST',
-    KeySchema: [{ AttributeName: 'id', KeyType: 'HASH' }], AttributeDefinitions: [{ AttributeName: 'id', AttributeType: 'S' }], ...more });
+  await call(endpoint, 'CreateTable', {
+    TableName,
+    BillingMode: 'PAY_PER_REQUEST',
+    KeySchema: [{ AttributeName: 'id', KeyType: 'HASH' }],
+    AttributeDefinitions: [{ AttributeName: 'id', AttributeType: 'S' }],
+    ...more,
+  });
   await until(async () => (await call(endpoint, 'DescribeTable', { TableName })).Table.TableStatus === 'ACTIVE');
 }
 
 /** Waits until the condition holds without an error. @param {() => Promise<unknown>} condition */
 export async function until(condition) {
-  for (const end = Date.now() + 120_000; !await condition().catch(() => false); await sleep(200)) {
+  for (const end = Date.now() + 120_000; !(await condition().catch(() => false)); await sleep(200)) {
     assert.ok(Date.now() < end, `timed out waiting for ${condition}`);
   }
 }
@@ -75,7 +83,11 @@ export async function freePort() {
 export function evenkeel(...words) {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('EVENKEEL_')));
   const log = openSync(join(directory, 'output'), 'a');
-  const child = spawn(COMMAND[0], [...COMMAND.slice(1), ...words.map(String)], { cwd: directory, env, stdio: ['ignore', log, log] });
+  const child = spawn(COMMAND[0], [...COMMAND.slice(1), ...words.map(String)], {
+    cwd: directory,
+    env,
+    stdio: ['ignore', log, log],
+  });
   children.push(child);
   return child;
 }

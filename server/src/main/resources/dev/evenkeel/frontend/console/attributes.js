@@ -45,7 +45,7 @@ export function attributesOf(keyTypes, items) {
  * @param {string} typed @param {Attributes} attributes
  */
 export const pathOf = (typed, attributes) =>
-  (!attributes.has(typed) && attributes.has(stepOf(typed)) ? stepOf(typed) : typed);
+  !attributes.has(typed) && attributes.has(stepOf(typed)) ? stepOf(typed) : typed;
 
 /**
  * Returns the value types with which a condition can match the known values of its attribute.
@@ -53,7 +53,7 @@ export const pathOf = (typed, attributes) =>
  * @param {Term} term @param {Attributes} attributes @returns {string[]} empty if any type could match
  */
 export function fittingTypes({ name, operator }, attributes) {
-  const types = [...attributes.get(pathOf(name, attributes)) ?? []];
+  const types = [...(attributes.get(pathOf(name, attributes)) ?? [])];
   const isElement = operator.endsWith('contains');
   if ((isElement && types.includes('L')) || types.every((type) => type === 'NULL')) {
     return [];
@@ -73,6 +73,7 @@ export function suggestedType(term, attributes) {
   const isAmount = isNumber(text) && !/^(\+|0\d)/.test(text) && !/begins_with|contains/.test(term.operator);
   const apparent = isAmount ? 'N' : /^(true|false|null)$/.test(text) ? 'JSON' : 'S';
   const fitting = fittingTypes(term, attributes);
-  return fitting.length === 0 || fitting.includes(apparent) ? apparent
-    : ['S', 'N', 'B'].find((type) => fitting.includes(type)) ?? 'JSON';
+  return fitting.length === 0 || fitting.includes(apparent)
+    ? apparent
+    : (['S', 'N', 'B'].find((type) => fitting.includes(type)) ?? 'JSON');
 }

@@ -25,8 +25,13 @@ const WRITERS = 4;
  */
 async function deleteAll({ table, keys, description }, onProgress, signal) {
   const names = Object.fromEntries(keys.map((name, at) => [`#k${at}`, name]));
-  const scan = { TableName: table, ConsistentRead: true, Limit: PAGE_KEYS,
-    ProjectionExpression: Object.keys(names).join(), ExpressionAttributeNames: names };
+  const scan = {
+    TableName: table,
+    ConsistentRead: true,
+    Limit: PAGE_KEYS,
+    ProjectionExpression: Object.keys(names).join(),
+    ExpressionAttributeNames: names,
+  };
   let deleted = 0;
   /** @type {{ Items: Item[], LastEvaluatedKey?: Item } | undefined} */
   let page;
@@ -37,16 +42,21 @@ async function deleteAll({ table, keys, description }, onProgress, signal) {
     await requireAllowed(description, signal);
     const requests = (page?.Items ?? []).map((Key) => ({ DeleteRequest: { Key } }));
     const share = Math.ceil(requests.length / WRITERS);
-    await Promise.all(Array.from({ length: WRITERS }, (_, at) => {
-      let before = 0;
-      const add = (/** @type {number} */ done) => {
-        deleted += done - before;
-        before = done;
-        onProgress(deleted);
-      };
-      return writeAll(table, requests.slice(at * share, (at + 1) * share),
-        { tableId: description.TableId, signal, onProgress: add });
-    }));
+    await Promise.all(
+      Array.from({ length: WRITERS }, (_, at) => {
+        let before = 0;
+        const add = (/** @type {number} */ done) => {
+          deleted += done - before;
+          before = done;
+          onProgress(deleted);
+        };
+        return writeAll(table, requests.slice(at * share, (at + 1) * share), {
+          tableId: description.TableId,
+          signal,
+          onProgress: add,
+        });
+      }),
+    );
   } while (page?.LastEvaluatedKey);
   return true;
 }
@@ -73,8 +83,7 @@ export function Empty({ schema, onClose, onDone }) {
   const [deleted, setDeleted] = useState(/** @type {number | undefined} */ (undefined));
   if (description.DeletionProtectionEnabled) {
     return html`<${Dialog} title="This table is protected" onClose=${onClose}>
-      <p>To empty ${table}, first turn off deletion protection in its ${
-        html`<a href=${linkTo(['table', table, 'settings'])}>settings</a>`}.</p>
+      <p>To empty ${table}, first turn off deletion protection in its ${html`<a href=${linkTo(['table', table, 'settings'])}>settings</a>`}.</p>
       <div class="actions"><button type="button" onClick=${onClose}>Cancel</button></div>
     </${Dialog}>`;
   }
@@ -99,8 +108,13 @@ export function Empty({ schema, onClose, onDone }) {
   const close = work.busy ? work.stop : onDone;
   return html`<${Dialog} title=${`Empty ${table}`} onClose=${close}>
     ${work.busy && html`<progress max=${Math.max(deleted, description.ItemCount || 1)} value=${deleted} aria-label="Progress"></progress>`}
-    <p role="status">${work.busy ? `Deleting… ${items} so far.`
-      : work.result ? `Deleted ${items}.` : `Stopped${deleted > 0 ? ` after ${items}` : ''}. Items may remain in the table.`}</p>
+    <p role="status">${
+      work.busy
+        ? `Deleting… ${items} so far.`
+        : work.result
+          ? `Deleted ${items}.`
+          : `Stopped${deleted > 0 ? ` after ${items}` : ''}. Items may remain in the table.`
+    }</p>
     <${Problem} error=${work.error} />
     <div class="actions"><button type="button" class="primary" onClick=${close}>${work.busy ? 'Stop' : 'Done'}</button></div>
   </${Dialog}>`;

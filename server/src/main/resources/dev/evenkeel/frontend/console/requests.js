@@ -17,18 +17,32 @@ export function Requests() {
   return html`
     <header class="title"><h1>Requests</h1></header>
     <div class="inputs"><${Input} label="Filter" required=${false} value=${wanted} onChange=${setWanted} /></div>
-    ${whenKnown(polled, ({ requests }) => html`<${Card} title="Newest requests" note=${`Of the last ${LISTED_MAX}`}>
+    ${whenKnown(
+      polled,
+      ({ requests }) => html`<${Card} title="Newest requests" note=${`Of the last ${LISTED_MAX}`}>
       <${Table} label="Newest requests" headings=${HEADINGS} empty="No request matches."
-        rows=${requests.filter(matches).reverse().map((/** @type {any} */ each) => [
-          html`<button type="button" class="small" onClick=${() => choose(each)}>${each.operation}</button>`,
-          clock(each.timeMillis), each.tables.join(', ') + (each.index ? ` / ${each.index}` : ''),
-          html`<${Result} request=${each} />`,
-          amount(each.itemsRead), amount(each.itemsReturned), String(each.readUnits), String(each.writeUnits)])} />
-    </${Card}>`)}
-    ${chosen && html`<${Dialog} wide title=${chosen.operation} onClose=${() => choose(undefined)}>
+        rows=${requests
+          .filter(matches)
+          .reverse()
+          .map((/** @type {any} */ each) => [
+            html`<button type="button" class="small" onClick=${() => choose(each)}>${each.operation}</button>`,
+            clock(each.timeMillis),
+            each.tables.join(', ') + (each.index ? ` / ${each.index}` : ''),
+            html`<${Result} request=${each} />`,
+            amount(each.itemsRead),
+            amount(each.itemsReturned),
+            String(each.readUnits),
+            String(each.writeUnits),
+          ])} />
+    </${Card}>`,
+    )}
+    ${
+      chosen &&
+      html`<${Dialog} wide title=${chosen.operation} onClose=${() => choose(undefined)}>
       <p><${Result} request=${chosen} /> ${chosen.message}</p>
       <p><code class="parameters">${chosen.parameters}</code></p>
-    </${Dialog}>`}`;
+    </${Dialog}>`
+    }`;
 }
 
 /** @param {{ request: any }} props */

@@ -12,12 +12,12 @@ import { dictionary } from './values.js';
 
 /** What a client sees of each kind of fault. @type {Record<string, string>} */
 const KINDS = {
-  'error': 'Returns InternalServerError, and changes nothing.',
+  error: 'Returns InternalServerError, and changes nothing.',
   'error-after-write': 'Applies the write, and then returns InternalServerError.',
-  'latency': 'Delays the request.',
-  'throttle': 'Throttles the request.',
-  'unprocessed': 'Leaves every second item of a batch unprocessed.',
-  'conflict': 'Reports a conflict with a transaction.',
+  latency: 'Delays the request.',
+  throttle: 'Throttles the request.',
+  unprocessed: 'Leaves every second item of a batch unprocessed.',
+  conflict: 'Reports a conflict with a transaction.',
   'stale-read': 'Eventually consistent reads see the data as it is now.',
   'index-lag': 'Global secondary indexes stay as they are now.',
   'short-page': 'Ends each page after one item, with a key to continue.',
@@ -26,14 +26,33 @@ const KINDS = {
 };
 
 /** Suggestions. Errors and latency can also strike other operations. */
-const OPERATIONS = ['GetItem', 'PutItem', 'UpdateItem', 'DeleteItem', 'Query', 'Scan', 'BatchGetItem', 'BatchWriteItem',
-  'TransactGetItems', 'TransactWriteItems', 'ExecuteStatement', 'GetRecords'];
+const OPERATIONS = [
+  'GetItem',
+  'PutItem',
+  'UpdateItem',
+  'DeleteItem',
+  'Query',
+  'Scan',
+  'BatchGetItem',
+  'BatchWriteItem',
+  'TransactGetItems',
+  'TransactWriteItems',
+  'ExecuteStatement',
+  'GetRecords',
+];
 
 const HEADINGS = ['Kind', 'Table', 'Operation', '#Count', '#Share', '#Milliseconds', '#Struck'];
 
 /** @param {any} fault */
-const cellsOf = ({ kind, table, operation, count, fraction, millis, struck }) => [kind, table ?? 'All', operation ?? 'All',
-  count ? amount(count) : '', `${amount(100 * fraction)}%`, millis ? amount(millis) : '', amount(struck)];
+const cellsOf = ({ kind, table, operation, count, fraction, millis, struck }) => [
+  kind,
+  table ?? 'All',
+  operation ?? 'All',
+  count ? amount(count) : '',
+  `${amount(100 * fraction)}%`,
+  millis ? amount(millis) : '',
+  amount(struck),
+];
 
 /** @param {{ may: May, tables: Polled, onTables: () => void }} props */
 export function TestControls({ may, tables, onTables }) {
@@ -47,15 +66,24 @@ export function TestControls({ may, tables, onTables }) {
   return html`<header class="title"><h1>Test controls</h1></header>
     ${(may('Reset') || may('Save')) && html`<${State} may=${may} onReset=${onReset} />`}
     ${may('AddFault') && html`<${NewFault} tables=${tables.result ?? []} onAdded=${faults.refresh} />`}
-    ${whenKnown(faults, ({ faults: active, ended }) => html`
+    ${whenKnown(
+      faults,
+      ({ faults: active, ended }) => html`
       <${Card} title="Faults" note="They also strike this console's requests."
-        actions=${may('ClearFaults') && html`<button type="button" class="small" disabled=${active.length === 0}
-          onClick=${clear}>Clear all</button>`}>
+        actions=${
+          may('ClearFaults') &&
+          html`<button type="button" class="small" disabled=${active.length === 0}
+          onClick=${clear}>Clear all</button>`
+        }>
         <${Table} label="Faults" headings=${HEADINGS} empty="No faults are active." rows=${active.map(cellsOf)} />
         <${Outcome} work=${clearing} />
       </${Card}>
-      ${ended.length > 0 && html`<${Card} title="Ended faults" note="Newest first">
-        <${Table} label="Ended faults" headings=${HEADINGS} rows=${ended.toReversed().map(cellsOf)} /></${Card}>`}`)}`;
+      ${
+        ended.length > 0 &&
+        html`<${Card} title="Ended faults" note="Newest first">
+        <${Table} label="Ended faults" headings=${HEADINGS} rows=${ended.toReversed().map(cellsOf)} /></${Card}>`
+      }`,
+    )}`;
 }
 
 /**
@@ -73,7 +101,7 @@ function State({ may, onReset }) {
   /** @param {string} operation @param {string} done */
   const run = (operation, done) => {
     work.show(undefined);
-    return work.run(async () => ({ ...await admin(operation, {}), done: `${done} at ${clock(Date.now())}.` }));
+    return work.run(async () => ({ ...(await admin(operation, {})), done: `${done} at ${clock(Date.now())}.` }));
   };
   const reset = async () => {
     await run('Reset', 'Reset');
@@ -89,25 +117,46 @@ function State({ may, onReset }) {
       <span class="muted" role="status">${/** @type {any} */ (work.result)?.done}</span>
     </div>
     <${Outcome} work=${work} />
-    ${isAsking && html`<${Question} title="Reset the server?" action="Reset" onClose=${() => setAsking(false)} onConfirm=${reset}>
+    ${
+      isAsking &&
+      html`<${Question} title="Reset the server?" action="Reset" onClose=${() => setAsking(false)} onConfirm=${reset}>
       <p>This deletes all tables, even those with deletion protection, and all backups, IAM users and faults. It then
-        loads the saved or initial state. This cannot be undone.</p></${Question}>`}
+        loads the saved or initial state. This cannot be undone.</p></${Question}>`
+    }
   </${Card}>`;
 }
 
 /** @param {{ tables: string[], onAdded: () => void }} props */
 function NewFault({ tables, onAdded }) {
-  const [draft, setDraft] = useState(/** @type {Record<string, string>} */ (
-    { kind: 'error', table: '', operation: '', count: '', percent: '', millis: '' }));
+  const [draft, setDraft] = useState(
+    /** @type {Record<string, string>} */ ({
+      kind: 'error',
+      table: '',
+      operation: '',
+      count: '',
+      percent: '',
+      millis: '',
+    }),
+  );
   const work = useWork();
-  const field = (/** @type {string} */ name) => ({ value: draft[name], required: false,
-    onChange: (/** @type {string} */ value) => setDraft({ ...draft, [name]: value }) });
+  const field = (/** @type {string} */ name) => ({
+    value: draft[name],
+    required: false,
+    onChange: (/** @type {string} */ value) => setDraft({ ...draft, [name]: value }),
+  });
   const number = (/** @type {string} */ text, scale = 1) => (text === '' ? undefined : Number(text) / scale);
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    work.run(() => admin('AddFault', { Kind: draft.kind, TableName: draft.table || undefined,
-      Operation: draft.operation || undefined, Count: number(draft.count), Fraction: number(draft.percent, 100),
-      Millis: number(draft.millis) }).then(onAdded));
+    work.run(() =>
+      admin('AddFault', {
+        Kind: draft.kind,
+        TableName: draft.table || undefined,
+        Operation: draft.operation || undefined,
+        Count: number(draft.count),
+        Fraction: number(draft.percent, 100),
+        Millis: number(draft.millis),
+      }).then(onAdded),
+    );
   };
   const isDelay = ['latency', 'slow-create'].includes(draft.kind);
   return html`<${Card} title="New fault"><form onSubmit=${submit}>
