@@ -69,7 +69,9 @@ record Churn(Region region, Region peer) {
   /// Stores a cluster setting, and removes it.
   void setting() throws Exception {
     region.awaitSuccess("config", "set", "shard-lifetime", "30s");
-    Calls.until(() -> region.calls().ok(DynamoClient.ADMIN + "ListSettings", ""), list -> list.toString().contains("\"source\":\"cluster\""));
+    Calls.until(
+        () -> region.calls().ok(DynamoClient.ADMIN + "ListSettings", ""),
+        list -> list.toString().contains("\"source\":\"cluster\""));
     region.awaitSuccess("config", "reset", "shard-lifetime");
   }
 

@@ -1,18 +1,19 @@
 package dev.evenkeel.chaos.soak;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import dev.evenkeel.guarantees.ChangeLog;
-import dev.evenkeel.guarantees.Deliveries;
-import java.util.ArrayList;
-import java.util.Base64;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.guarantees.ChangeLog;
+import dev.evenkeel.guarantees.Deliveries;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.tools.client.JsonText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +46,8 @@ final class Destinations implements AutoCloseable {
       Reply request = new Reply(JsonText.parse(exchange.getRequestBody().readAllBytes()));
       List<String> results = new ArrayList<>();
       for (Reply record : request.list("Records")) {
-        results.add(put(request.text("StreamName"), Base64.getDecoder().decode(record.text("Data"))));
+        results.add(
+            put(request.text("StreamName"), Base64.getDecoder().decode(record.text("Data"))));
       }
       String response =
           results.isEmpty()
@@ -76,7 +78,10 @@ final class Destinations implements AutoCloseable {
     // The error means that an earlier attempt has enabled it.
     calls.ok(
         "EnableKinesisStreamingDestination",
-        table.named() + ",'StreamArn':'arn:aws:kinesis:us-east-1:000000000000:stream/" + table.region + "'",
+        table.named()
+            + ",'StreamArn':'arn:aws:kinesis:us-east-1:000000000000:stream/"
+            + table.region
+            + "'",
         "ValidationException");
     Calls.until(
         () -> calls.ok("DescribeKinesisStreamingDestination", table.named()),

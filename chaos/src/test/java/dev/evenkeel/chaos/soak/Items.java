@@ -1,9 +1,9 @@
 package dev.evenkeel.chaos.soak;
 
 import dev.evenkeel.guarantees.Change;
-import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Neighbours;
+import dev.evenkeel.tools.client.Responses;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

@@ -123,7 +123,7 @@ final class Soak implements AutoCloseable {
                 Path.of("../server/target/app").toRealPath().toString()),
             BucketServer.start(directory),
             triggers.url(),
- destinations.url(),
+            destinations.url(),
             new Random(seed));
     // The library cannot follow the renames of a repair, so only the east has power failures.
     this.east = new Region(setup, "east", PreloadLibrary.build(directory), List.of());
