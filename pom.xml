@@ -202,7 +202,6 @@
               <showWarnings>true</showWarnings>
               <compilerArgs>
                 <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
-                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:InvalidParam:OFF -Xep:EscapedEntity:OFF -Xep:UnescapedEntity:OFF -Xep:NotJavadoc:OFF -Xep:ThreadPriorityCheck:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>

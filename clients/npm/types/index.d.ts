@@ -36,7 +36,7 @@ export interface FaultOptions {
   count?: number;
   /** Applies the fault to an evenly spaced share of the matching requests. */
   fraction?: number;
-  /** The delay for `latency`, `stale-read`, `index-lag` and `slow-create`. */
+  /** The delay of `latency` and `slow-create`. Other faults end after this time. */
   millis?: number;
   /** Makes the fault outlast a reset. */
   keep?: boolean;

@@ -118,6 +118,10 @@ class TableCommandsTest extends NodeCommands {
             "--set=n=[1,",
             "--set=n=1e999",
             "--set=n[x]=1",
+            "--set=people=people+1",
+            "--set=a=1,b=2",
+            "--remove=people,address",
+            "people=1",
             "--remove=n[0], people")) {
       assertThat(run("update", "places", "Porto", "1", change)).as(change + errors()).isEqualTo(2);
     }
@@ -242,6 +246,23 @@ class TableCommandsTest extends NodeCommands {
 
     succeed("ttl", "disable", "places");
     assertThat(succeed("tables", "places")).contains("ttl     off");
+  }
+
+  @Test
+  void ttlAsksBeforeItDeletesItemsThatHaveExpired() {
+    succeed(
+        "update",
+        "places",
+        "Porto",
+        "1",
+        "--set",
+        "created=" + (Instant.now().getEpochSecond() - 60));
+    assertThat(run("ttl", "enable", "places", "created")).isEqualTo(2);
+    assertThat(errors()).contains("whose created is in the past (at least 1); pass --yes");
+    assertThat(succeed("tables", "places")).contains("ttl     off");
+    succeed("ttl", "enable", "places", "created", "--yes");
+    succeed("ttl", "sweep", "places");
+    assertThat(run("get", "places", "Porto", "1")).isEqualTo(4);
   }
 
   private Truncation truncation() throws Exception {

@@ -94,7 +94,22 @@ record Copies(CheckedTable table, Path buckets) {
     return Optional.empty();
   }
 
+  /// Loads the objects of an export into the copy, and returns the finished job.
+  private interface Loader {
+    /// @param token also the prefix of the export's objects
+    /// @param source the members that name the data files
+    Reply load(String token, String source) throws Exception;
+  }
+
   Optional<String> exportAndImport() throws Exception {
+    return exportAndLoad(this::importTable);
+  }
+
+  Optional<String> exportAndBulkPut() throws Exception {
+    return exportAndLoad(this::bulkPut);
+  }
+
+  private Optional<String> exportAndLoad(Loader loader) throws Exception {
     String prefix = Items.unique("export");
     String bucket = table.region.exports();
     long sent = History.now();
@@ -111,21 +126,9 @@ record Copies(CheckedTable table, Path buckets) {
         return Optional.of(export.toString());
       }
       String manifest = export.text("ExportDescription", "ExportManifest");
-      started =
-          calls()
-              .ok(
-                  "ImportTable",
-                  """
-                  'ClientToken':'%s','InputFormat':'DYNAMODB_JSON','InputCompressionType':'GZIP',
-                  'S3BucketSource':{'S3Bucket':'%s','S3KeyPrefix':'%s'},
-                  'TableCreationParameters':%s
-                  """
-                      .formatted(
-                          prefix,
-                          bucket,
-                          manifest.replace("manifest-summary.json", "data/"),
-                          NewTable.of(COPY, Items.KEYS).json()));
-      Reply imported = awaitTransfer("Import", started.text("ImportTableDescription", "ImportArn"));
+      String data = manifest.replace("manifest-summary.json", "data/");
+      Reply imported =
+          loader.load(prefix, "'S3Bucket':'%s','S3KeyPrefix':'%s'".formatted(bucket, data));
       if (!imported.toString().contains("\"COMPLETED\"")) {
         calls().delete(COPY);
         return Optional.of(imported.toString());
@@ -134,6 +137,36 @@ record Copies(CheckedTable table, Path buckets) {
     } finally {
       DirectoryTrees.delete(buckets.resolve(bucket).resolve(prefix));
     }
+  }
+
+  private Reply importTable(String token, String source) throws Exception {
+    Reply started =
+        calls()
+            .ok(
+                "ImportTable",
+                """
+                'ClientToken':'%s','InputFormat':'DYNAMODB_JSON','InputCompressionType':'GZIP',
+                'S3BucketSource':{%s},'TableCreationParameters':%s
+                """
+                    .formatted(token, source, NewTable.of(COPY, Items.KEYS).json()));
+    return awaitTransfer("Import", started.text("ImportTableDescription", "ImportArn"));
+  }
+
+  private Reply bulkPut(String token, String source) throws Exception {
+    calls().ok("CreateTable", NewTable.of(COPY, Items.KEYS).members(), "ResourceInUseException");
+    calls().awaitSettled(COPY);
+    Reply started =
+        calls()
+            .ok(
+                "StartBulkPutItems",
+                """
+                'ClientToken':'%s','TableName':'%s',
+                'InputS3Configuration':{%s,'InputFormat':'DYNAMODB_JSON','InputCompressionType':'GZIP'},
+                'OutputS3Configuration':{'S3Bucket':'%s','S3KeyPrefix':'%1$s/reports','OutputType':'ERROR'}
+                """
+                    .formatted(token, COPY, source, table.region.exports()));
+    return awaitTransfer(
+        "BulkOperation", started.text("BulkOperationDescription", "BulkOperationArn"));
   }
 
   private Reply awaitTransfer(String kind, String arn) throws Exception {

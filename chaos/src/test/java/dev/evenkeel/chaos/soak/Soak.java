@@ -235,6 +235,7 @@ final class Soak implements AutoCloseable {
       add.accept("a new index of ", infallible(() -> churn.index(table)));
       if (table.name.equals("orders")) {
         add.accept("a restore of the latest ", copies::restoreLatest);
+        add.accept("an export and bulk put of ", copies::exportAndBulkPut);
         add.accept("a temporary user of ", infallible(() -> churn.user(table)));
         add.accept("a temporary setting beside ", infallible(churn::setting));
         add.accept("a temporary table beside ", infallible(churn::table));

@@ -104,7 +104,6 @@ public record FaultyOperation(
   }
 
   private static ApiException injected(FaultKind kind) {
-    return ApiException.internal(
-        "Internal server error (the requested fault " + kind.label() + ")");
+    return ApiException.internal("Internal server error (injected fault: " + kind.label() + ")");
   }
 }

@@ -22,7 +22,8 @@ import tools.jackson.core.JsonToken;
 
 /// Items as lines of DynamoDB JSON: `{"Item":{"Id":{"N":"103"}}}`.
 final class JsonLines {
-  private static final String NOT_AN_ITEM = "expected an object whose only member is \"Item\"";
+  private static final String NOT_AN_ITEM =
+      "expected an object whose only member is \"Item\", apart from the members of a bulk put's condition";
   private static final int OVERHEAD_BYTES = 64;
 
   private JsonLines() {}

@@ -96,7 +96,7 @@ final class BulkStages {
     TransferState start = current.state();
     requireUnchanged(objects.subList(start.bulk().object(), objects.size()));
     BulkCheckpoints checkpoints = new BulkCheckpoints(share, reports, objects, start);
-    BulkWriter writer = new BulkWriter(share, context, checkpoints, start.bulk().serial());
+    BulkPutWriter writer = new BulkPutWriter(share, context, checkpoints, start.bulk().serial());
     try {
       new BulkReader(share, table(share), start, round -> writeNext(writer, round)).read(objects);
       awaitRound();
@@ -134,7 +134,7 @@ final class BulkStages {
     }
   }
 
-  private void writeNext(BulkWriter writer, BulkRecord.Round round) throws IOException {
+  private void writeNext(BulkPutWriter writer, BulkRecord.Round round) throws IOException {
     awaitRound();
     end = round.end();
     CompletableFuture<Optional<Exception>> result = new CompletableFuture<>();

@@ -46,7 +46,10 @@ final class HelpCommand implements Callable<Integer> {
   }
 
   static String unknownCommand(CommandLine parent, String name) {
-    String suggestion = Suggestions.closest(name, parent.getSubcommands().keySet());
+    String suggestion =
+        name.equals("count") && parent.getParent() == null
+            ? "scan TABLE --count"
+            : Suggestions.closest(name, parent.getSubcommands().keySet());
     return "unknown command '"
         + name
         + "'; "

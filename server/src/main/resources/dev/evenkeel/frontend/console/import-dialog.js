@@ -3,7 +3,7 @@
 
 import { html, useState } from './vendor/preact.js';
 import { consoleCall } from './api.js';
-import { count } from './format.js';
+import { amount, count } from './format.js';
 import { Grid } from './grid.js';
 import { Choice, Dialog, Message, Problem, useWork } from './parts.js';
 import { dictionary } from './values.js';
@@ -70,7 +70,7 @@ export function Import({ schema, onClose, onDone }) {
     const { done, rejections } = progress;
     return html`<${Dialog} wide title=${`Import into ${schema.table}`} onClose=${writing.busy ? writing.stop : onDone}>
       <progress max=${parsed.items.length} value=${done} aria-label="Import progress"></progress>
-      <p role="status">Imported ${done - rejections.length} of ${count(parsed.items.length, 'item')}${
+      <p role="status">Imported ${amount(done - rejections.length)} of ${count(parsed.items.length, 'item')}${
         writing.busy ? '…' : done < parsed.items.length ? '. The import has stopped; up to 25 more may be written.' : '.'}</p>
       <${Rejections} total=${parsed.rejected + rejections.length} listed=${[...rejections, ...parsed.rejections]} />
       <${Problem} error=${writing.error} />
@@ -104,7 +104,7 @@ function Preview({ schema, parsed, onType }) {
       ${' '}Items in the table with the same keys are replaced.</p>
     <small class="note" tabindex="0">Read as ${withControls(parsed.note)}.</small>
     ${columns.length > 0 && html`<div class="columns">${columns.map((/** @type {any} */ { name, type }) =>
-      html`<${Choice} key=${name} label=${name} options=${TYPES} value=${type.toLowerCase()}
+      html`<${Choice} key=${name} label=${`Type of ${name}`} options=${TYPES} value=${type.toLowerCase()}
         onChange=${(/** @type {string} */ chosen) => onType(name, chosen)} />`)}</div>`}
     ${parsed.warnings.map((/** @type {string} */ warning) =>
       html`<p class="not-known"><${Message} text=${withControls(warning)} /></p>`)}

@@ -40,9 +40,11 @@ function Described({ names, status }) {
     call('DescribeTable', { TableName }, signal)
       .then(({ Table: table }) => schemaOf(withKnownSizes(table, status)), () => null))),
   0, [shown, status.result?.state]);
-  const cells = (/** @type {import('./schema.js').Schema} */ { description, keys, sources }) => [keys.join(' + '),
-    amount(description.ItemCount), size(description.TableSizeBytes),
-    sources.length > 1 ? count(sources.length - 1, 'index', 'indexes') : '', words(description.TableStatus)];
+  const cells = (/** @type {import('./schema.js').Schema} */ { description, keys, sources }) => {
+    const indexes = sources.length - 1 + (description.VectorIndexes?.length ?? 0);
+    return [keys.join(' + '), amount(description.ItemCount), size(description.TableSizeBytes),
+      indexes > 0 ? count(indexes, 'index', 'indexes') : '', words(description.TableStatus)];
+  };
   return html`<${Finder} names=${names} value=${wanted} onChange=${setWanted} />
     <${Table} label="Tables" empty="No matching tables." headings=${['Name', 'Primary key', '#Items', '#Size', 'Indexes', 'Status']}
       rows=${shown.map((name, at) => [html`<a href=${linkTo(['table', name])}>${name}</a>`,

@@ -55,6 +55,9 @@ class ImportFuzzTest {
           "$ion_symbol_table::{symbols:[\"a\"]}",
           "$ion_symbol_table::{imports:[{name:\"a\",version:1,max_id:2000000000}]}",
           "$dynamodb_SS::",
+          ",\"ConditionExpression\":\"#a = :v\"",
+          ",\"ExpressionAttributeNames\":{\"#a\":\"a\"}",
+          "\"ExpressionAttributeValues\":{\":v\":{\"S\":\"a\"}},",
           "\"\":",
           "{\"L\":[".repeat(20),
           "9".repeat(1_200));

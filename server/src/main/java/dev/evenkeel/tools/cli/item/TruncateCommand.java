@@ -59,6 +59,7 @@ public final class TruncateCommand extends ClientCommand {
     truncation.requireAllowed();
     if (!isConfirmed) {
       confirm(
+          context(),
           "all items of "
               + table
               + " at "
@@ -83,12 +84,13 @@ public final class TruncateCommand extends ClientCommand {
     return ExitCodes.OK;
   }
 
-  private void confirm(String items) throws CommandException {
-    if (!context().isErrTerminal()) {
+  /// Returns only if the user confirms the deletion of the described items.
+  static void confirm(CommandContext context, String items) throws CommandException {
+    if (!context.isErrTerminal()) {
       throw CommandException.usage("this permanently deletes " + items + "; pass --yes to confirm");
     }
     try {
-      if (!context().confirm("Permanently delete " + items + "?")) {
+      if (!context.confirm("Permanently delete " + items + "?")) {
         throw CommandException.failure("cancelled; no items were deleted");
       }
     } catch (IOException e) {

@@ -3,21 +3,25 @@ package dev.evenkeel.tools.cli.item;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ServerOptions;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel ttl`: controls a table's Time to Live (TTL).
@@ -62,14 +66,21 @@ public final class TtlCommand {
         "",
         "  evenkeel ttl enable sessions expires",
         "",
-        "The attribute must be a number in Unix epoch seconds. Items that have already expired are deleted too."
+        "The attribute must be a number in Unix epoch seconds. Items that have already expired are deleted too, so the command asks first if it finds any among the first 1,000."
       })
   private static final class Enable extends ClientCommand {
+    private static final int SAMPLE_ITEMS = 1_000;
+
     @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
     private String table = "";
 
     @Parameters(index = "1", paramLabel = "ATTRIBUTE", description = "TTL attribute.")
     private String attribute = "";
+
+    @Option(
+        names = "--yes",
+        description = "Confirm the deletion of items that have already expired.")
+    private boolean isConfirmed;
 
     Enable(CommandContext context) {
       super(context);
@@ -81,11 +92,46 @@ public final class TtlCommand {
     }
 
     @Override
-    protected int run(DynamoClient client) throws ClientException, InterruptedException {
+    protected int run(DynamoClient client)
+        throws ClientException, CommandException, InterruptedException {
       if (!attribute.equals(attribute(client, table))) {
+        // A wrong attribute, such as a creation time, would empty the table within seconds.
+        long expired = isConfirmed ? 0 : countExpired(client);
+        if (expired > 0) {
+          TruncateCommand.confirm(
+              context(),
+              "the items of "
+                  + table
+                  + " whose "
+                  + attribute
+                  + " is in the past (at least "
+                  + expired
+                  + ")");
+        }
         update(client, table, attribute, true);
       }
       return ExitCodes.OK;
+    }
+
+    private long countExpired(DynamoClient client) throws ClientException, InterruptedException {
+      long now = Instant.now().getEpochSecond();
+      AttributeValue.M range =
+          JsonText.object(":from", now - Limits.EXPIRY_AGE_SECONDS_MAX, ":to", now);
+      AttributeValue.M scan =
+          JsonText.object(
+              "TableName",
+              table,
+              "Select",
+              "COUNT",
+              "Limit",
+              SAMPLE_ITEMS,
+              "FilterExpression",
+              "#expiry BETWEEN :from AND :to",
+              "ExpressionAttributeNames",
+              JsonText.object("#expiry", attribute),
+              "ExpressionAttributeValues",
+              DynamoJson.ofItem(range));
+      return Responses.number(client.call("Scan", scan.values()).get("Count"));
     }
   }
 

@@ -36,11 +36,12 @@ import picocli.CommandLine.Parameters;
       "  evenkeel update places PT Porto --set river=Douro --remove tags",
       "  evenkeel update places PT Porto --add people=1 --if 'people < 300000'",
       "  evenkeel update places PT Porto --set 'zip=\"4000\"' --set '`a.b`=[1,2]'",
+      "  evenkeel update places PT Porto --add 'tags={\"SS\":[\"old\"]}'",
       "",
-      "A value is parsed as JSON or else taken as a string. A name can be a path such as address.street or tags[0]. Enclose a name that contains dots or symbols in `backticks`. Exits with status 4 if the item does not exist, and 1 if it does not match --if.",
+      "A value is parsed as JSON or else taken as a string. Put a string in double quotes if it begins with a bracket or a brace. A name can be a path such as address.street or tags[0]. Enclose a name that contains dots or symbols in `backticks`. Exits with status 4 if the item does not exist, and 1 if it does not match --if.",
     })
 public final class UpdateCommand extends ClientCommand {
-  private static final String NAME = "[^.\\[\\]=`]+";
+  private static final String NAME = "[^.,\\[\\]=`]+";
   private static final String PATH =
       "\\s*(?:`[^`]+`|" + NAME + ")(?:\\[\\d+]|\\." + NAME + ")*\\s*";
   private static final String JSON_NUMBER = "-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?";
@@ -89,6 +90,9 @@ public final class UpdateCommand extends ClientCommand {
   protected int run(DynamoClient client)
       throws ClientException, SyntaxException, CommandException, InterruptedException {
     TableShape shape = TableShape.describe(client, table);
+    if (key.size() > shape.keys().size() && key.getLast().contains("=")) {
+      throw CommandException.usage("put --set or --add before '" + key.getLast() + "'");
+    }
     ConditionTranslator translator = new ConditionTranslator(shape.types());
     Map<String, AttributeValue> item =
         Map.of(
@@ -158,7 +162,9 @@ public final class UpdateCommand extends ClientCommand {
     for (String each : removals) {
       if (!each.matches(PATH)) {
         throw CommandException.usage(
-            "invalid name '" + each + "'; enclose a name that contains symbols in `backticks`");
+            "invalid name '"
+                + each
+                + "'; repeat --remove for each name, and enclose a name that contains symbols in `backticks`");
       }
       remove.add(translator.target(each));
     }
@@ -180,6 +186,16 @@ public final class UpdateCommand extends ClientCommand {
     }
     String path = parts.group(1).strip();
     String text = parts.group(2);
+    // These would be stored as strings, and so replace the old value by mistake.
+    String quoting = ", or put the string in double quotes";
+    if (!looksLikeJson(text) && text.matches("(?s).*,\\s*\\w+=.*")) {
+      throw CommandException.usage(
+          "ambiguous assignment '" + assignment + "'; repeat the option for each name" + quoting);
+    }
+    if (text.matches("\\s*" + Pattern.quote(path) + "\\s*[-+]\\s*[\\d.]+\\s*")) {
+      throw CommandException.usage(
+          "ambiguous assignment '" + assignment + "'; use --add to change a number" + quoting);
+    }
     // Only a name in backticks can be that of an index key and also contain a dot or a bracket.
     String name = path.matches(NAME + "|`[^`]+`") ? path.replace("`", "") : "";
     AttributeValue.Type type = shape.types().get(name);

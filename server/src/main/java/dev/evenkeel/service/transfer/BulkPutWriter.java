@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the rounds of a bulk put, one after the other. Each step sends at most one request to
 /// each partition, and waits for all responses. Not thread-safe. Methods block.
-final class BulkWriter {
+final class BulkPutWriter {
   private static final Backoff BACKOFF = Backoff.ofMillis(5, 200);
 
   /// A new attempt reads the current object again, so a short outage does not end this one.
@@ -56,7 +56,7 @@ final class BulkWriter {
     @Nullable String problem;
   }
 
-  BulkWriter(Share share, BulkContext context, BulkCheckpoints checkpoints, long serial) {
+  BulkPutWriter(Share share, BulkContext context, BulkCheckpoints checkpoints, long serial) {
     this.share = share;
     this.context = context;
     this.checkpoints = checkpoints;
