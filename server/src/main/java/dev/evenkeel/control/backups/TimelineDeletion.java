@@ -27,7 +27,6 @@ import dev.evenkeel.service.archive.TimelineObjects;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -39,8 +38,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes a timeline that the cluster has left behind, or that of a lost cluster. A request
-/// without a code only describes what would go. The code covers the name of every object, so a
-/// timeline that has been written since then stays, whatever the clocks show.
+/// without a code only describes what would go.
+///
+/// The times in a timeline do not show whether its cluster still runs, because either cluster's
+/// clock may be wrong. A code therefore covers the name of every object and the time at which it
+/// was issued, and is accepted only if those objects have not changed for a while.
 public record TimelineDeletion(
     ObjectStore objects,
     ArchivedRegions regions,
@@ -87,11 +89,11 @@ public record TimelineDeletion(
     requireUnread(id);
     TimelineObjects timeline = new TimelineObjects(objects, id);
     TimelineObjects.Summary summary = timeline.summarize();
-    requireQuiet(id, summary.writtenMicros());
     @Nullable SystemTableSnapshot lost = catalogueOf(id);
     @Nullable Set<String> listed = listedElsewhere(id, others);
     List<Backup> backups = lost == null || listed == null ? List.of() : unlisted(lost, listed);
-    String expected = code(summary, backups);
+    long issued = code == null ? time.wallMillis() / 1_000 : issuedSeconds(code);
+    String expected = code(issued, summary, backups);
     if (code == null) {
       return JsonOut.start()
           .string("timeline", id)
@@ -108,6 +110,7 @@ public record TimelineDeletion(
               + id
               + "'");
     }
+    requireQuiet(id, issued);
     requireUnread(id);
     // Only the timeline's catalogue names these backups, so they go before it.
     for (Backup backup : backups) {
@@ -148,19 +151,23 @@ public record TimelineDeletion(
         });
   }
 
-  /// A time far in the future comes from a wrong clock, which is one reason to restore a cluster.
-  private void requireQuiet(String id, long writtenMicros) {
-    Duration age = Duration.of(time.wallMicros() - writtenMicros, ChronoUnit.MICROS);
-    if (age.abs().compareTo(QUIET) < 0) {
+  private void requireQuiet(String id, long issuedSeconds) {
+    Instant due = Instant.ofEpochSecond(issuedSeconds).plus(QUIET);
+    if (time.wallMillis() < due.toEpochMilli()) {
       throw ApiException.validation(
-          "Timeline "
+          "The cluster of timeline "
               + id
-              + " was written at "
-              + instant(writtenMicros)
-              + ", so its cluster may still be running; stop it, and retry "
+              + " may still be running; repeat the request with the same code after "
+              + due
+              + ", when the timeline has been unchanged for "
               + QUIET.toMinutes()
-              + " minutes after its last write");
+              + " minutes");
     }
+  }
+
+  /// Returns 0 for a malformed code, which then matches no timeline.
+  private static long issuedSeconds(String code) {
+    return code.matches("[0-9a-f]{1,10}-.*") ? Long.parseLong(code, 0, code.indexOf('-'), 16) : 0;
   }
 
   /// Returns null if the timeline has no intact catalogue.
@@ -214,10 +221,12 @@ public record TimelineDeletion(
     return unlisted;
   }
 
-  private static String code(TimelineObjects.Summary summary, List<Backup> backups) {
+  private static String code(
+      long issuedSeconds, TimelineObjects.Summary summary, List<Backup> backups) {
     CRC32C sum = new CRC32C();
-    sum.update((summary + " " + backups.stream().map(Backup::id).toList()).getBytes(UTF_8));
-    return HexFormat.of().toHexDigits((int) sum.getValue());
+    List<String> ids = backups.stream().map(Backup::id).toList();
+    sum.update((issuedSeconds + " " + summary + " " + ids).getBytes(UTF_8));
+    return Long.toHexString(issuedSeconds) + "-" + HexFormat.of().toHexDigits((int) sum.getValue());
   }
 
   private String describe(

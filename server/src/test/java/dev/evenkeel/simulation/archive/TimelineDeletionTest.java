@@ -11,6 +11,8 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Silence.class)
 @Tag("extended")
@@ -50,8 +52,13 @@ class TimelineDeletionTest {
   }
 
   private void confirm(Calls calls) {
-    assertThat(delete(calls, timeline, Calls.member(delete(calls, timeline, ""), "code")).body())
-        .contains("deleted timeline");
+    confirm(calls, timeline);
+  }
+
+  private void confirm(Calls calls, String id) {
+    String code = Calls.member(delete(calls, id, ""), "code");
+    calls.sleep(601 * SECOND);
+    assertThat(delete(calls, id, code).body()).contains("deleted timeline");
   }
 
   @Test
@@ -80,16 +87,20 @@ class TimelineDeletionTest {
     assertThat(third.scan("one")).containsExactly("k");
   }
 
-  @Test
-  void aTimelineThatIsStillWrittenStays() {
+  @ParameterizedTest
+  @ValueSource(longs = {0, HOUR_MICROS, -HOUR_MICROS})
+  void aTimelineThatIsStillWrittenStaysWhateverTheClocksShow(long clockError) {
     assertThat(delete(lost, timeline, "").body()).contains("current timeline");
-    assertThat(delete(start(2, 0), timeline, "").body()).contains("may still be running");
+    Calls other = start(2, clockError);
+    assertThat(delete(other, "..", "").body()).contains("Specify one of", timeline);
+    String code = Calls.member(delete(other, timeline, ""), "code");
+    assertThat(delete(other, timeline, code).body()).contains("may still be running");
+    assertThat(delete(other, timeline, code.replaceFirst(".*-", "1-")).body())
+        .contains("does not belong to the present");
 
-    Calls ahead = start(3, HOUR_MICROS);
-    assertThat(delete(ahead, "..", "").body()).contains("Specify one of", timeline);
-    String code = Calls.member(delete(ahead, timeline, ""), "code");
     lost.sleep(10 * SECOND);
-    assertThat(delete(ahead, timeline, code).body()).contains("does not belong to the present");
+    other.sleep(601 * SECOND);
+    assertThat(delete(other, timeline, code).body()).contains("does not belong to the present");
   }
 
   @Test
@@ -105,7 +116,7 @@ class TimelineDeletionTest {
     confirm(unrelated);
     assertThat(archive.list("backups/", "")).isNotEmpty();
 
-    delete(unrelated, "", Calls.member(delete(unrelated, "", ""), "code"));
+    confirm(unrelated, "");
     assertThat(archive.list("backups/", "")).isEmpty();
   }
 

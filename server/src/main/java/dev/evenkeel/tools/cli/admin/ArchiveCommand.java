@@ -200,7 +200,7 @@ public final class ArchiveCommand {
       description = "Delete the history of a lost cluster, or another old timeline.",
       footer = {
         "",
-        "Without --confirm, it only shows what would go and prints the code. Backups that this cluster lists stay. If the deletion is interrupted, repeat both steps."
+        "Without --confirm, it only shows what would go and prints the code. The code works after ten minutes, unless a cluster has written to the timeline. Backups that this cluster lists stay. If the deletion is interrupted, repeat both steps."
       })
   private static final class DeleteTimeline extends ClientCommand {
     /// The server lists or deletes every object before it responds.
@@ -235,7 +235,7 @@ public final class ArchiveCommand {
       print(Responses.text(response.get("message")));
       if (code == null) {
         print(
-            "\nTo delete this data, run 'evenkeel archive delete-timeline "
+            "\nTo delete this data, wait ten minutes, and run 'evenkeel archive delete-timeline "
                 + Responses.text(response.get("timeline"))
                 + " --confirm "
                 + Responses.text(response.get("code"))
