@@ -5,9 +5,9 @@ import dev.evenkeel.platform.environment.ServiceTransport;
 import dev.evenkeel.tools.client.Responses;
 import java.util.ArrayList;
 import java.util.List;
-/// An SQS queue.
 import java.util.Map;
 
+/// An SQS queue.
 public final class SimulatedQueue extends SimulatedService {
   public static final String ARN = "arn:aws:sqs:us-east-1:000000000000:" + NAME;
   private static final String URL = "http://localhost/000000000000/" + NAME;

@@ -1,8 +1,6 @@
 package dev.evenkeel.simulation.allfeatures;
 
 import dev.evenkeel.data.model.AttributeValue;
-/// Keeps a Kinesis destination on each table of a cluster. The data stream throttles some records,
-/// and some of its responses are lost.
 import dev.evenkeel.guarantees.Change;
 import dev.evenkeel.guarantees.Deliveries;
 import dev.evenkeel.guarantees.Guarantee;
@@ -16,6 +14,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
+/// Keeps a Kinesis destination on each table of a cluster. The data stream throttles some records,
+/// and some of its responses are lost.
 final class CheckedDestinations {
   private final Cluster cluster;
   private final Deployment all;
