@@ -11,6 +11,8 @@ import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
 import static dev.evenkeel.config.SettingKeys.BUCKETS;
 import static dev.evenkeel.config.SettingKeys.FUNCTIONS;
 import static dev.evenkeel.config.SettingKeys.FUNCTION_TIMEOUT;
+import static dev.evenkeel.config.SettingKeys.KINESIS_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.SQS_ENDPOINT;
 import static dev.evenkeel.config.SettingKeys.KINESIS_STREAMS;
 import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
@@ -139,6 +141,8 @@ public record LiveOptions(
     settings.compare(FUNCTIONS, own.functions().urls());
     settings.compare(FUNCTION_TIMEOUT, own.functions().timeout());
     settings.compare(KINESIS_STREAMS, own.functions().kinesis().names());
+    settings.compare(KINESIS_ENDPOINT, own.functions().kinesis().endpoint());
+    settings.compare(SQS_ENDPOINT, own.functions().queues().endpoint());
     settings.compare(SQS_QUEUES, own.functions().queues().names());
     settings.compare(ZONE_ROUND_TRIP, own.sites().roundTrip());
     settings.compare(SHORT_RETENTION, own.testing().hasShortRetention());

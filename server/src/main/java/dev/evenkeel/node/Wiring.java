@@ -285,7 +285,7 @@ final class Wiring {
                 catalogue,
                 autoadmin.deleted(),
                 router,
-                environment.clock(),
+                nodes.peers().agreedTime(),
                 options.retention().streams()),
             arns,
             buckets()));

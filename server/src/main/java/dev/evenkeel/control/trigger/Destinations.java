@@ -84,8 +84,21 @@ public final class Destinations {
       return destination.problem();
     }
     TriggerStatus status = triggers.status(trigger);
+    @Nullable KinesisDestination earlier = recentLoss(table);
     return sentences(
-        status.isFailing() ? "Delivery is being retried: " + status.error() : "", status.losses());
+        sentences(status.isFailing() ? "Delivery is being retried: " + status.error() : "", status.losses()),
+        earlier != null && earlier.streamArn().equals(destination.streamArn())
+            ? "Before it was enabled again: " + earlier.problem()
+            : "");
+  }
+
+  /// Returns the table's latest destination that was recently disabled with changes undelivered, or
+  /// null. Enabling a destination does not bring those changes back.
+  private @Nullable KinesisDestination recentLoss(Table table) {
+    return table.derivedState().streams().destinations().reversed().stream()
+        .filter(each -> each.hasLostChanges() && !hasLasted(each.changedMillis(), TriggerStatus.LOSS_SHOWN))
+        .findFirst()
+        .orElse(null);
   }
 
   private static String sentences(String first, String second) {
@@ -97,17 +110,15 @@ public final class Destinations {
   List<Symptom> symptoms() {
     List<Symptom> symptoms = new ArrayList<>();
     for (Table table : tables.tables()) {
-      KinesisDestination last = table.derivedState().streams().destinations().getLast();
-      if (last.status() == Status.DISABLED
-          && !last.problem().isEmpty()
-          && !hasLasted(last.changedMillis(), TriggerStatus.LOSS_SHOWN)) {
+      @Nullable KinesisDestination last = recentLoss(table);
+      if (last != null) {
         symptoms.add(
             new Symptom(
                 AlarmKind.TRIGGER_STALLED,
                 "table " + table.name(),
                 "the Kinesis destination of table "
                     + table.name()
-                    + " is disabled, and has missed records",
+                    + " was disabled, and has missed records",
                 last.problem()));
       }
     }

@@ -52,6 +52,11 @@ public record KinesisDestination(
     return status == Status.DISABLED || status == Status.ENABLE_FAILED;
   }
 
+  /// Whether the destination was disabled with changes undelivered.
+  public boolean hasLostChanges() {
+    return status == Status.DISABLED && !problem.isEmpty();
+  }
+
   public KinesisDestination with(Status next, String why, long millis) {
     return new KinesisDestination(streamArn, label, next, precision, why, millis);
   }

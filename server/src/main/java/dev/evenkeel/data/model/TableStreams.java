@@ -107,10 +107,11 @@ public record TableStreams(
         + StreamSettings.HIDDEN;
   }
 
-  /// Makes a destination the last, in place of any for the same data stream.
+  /// Makes a destination the last, in place of any for the same data stream. An earlier one that has
+  /// lost changes stays, so that its loss is still reported.
   TableStreams withDestination(KinesisDestination next) {
     List<KinesisDestination> all = new ArrayList<>(destinations);
-    all.removeIf(each -> each.streamArn().equals(next.streamArn()));
+    all.removeIf(each -> each.label().equals(next.label()) || (each.streamArn().equals(next.streamArn()) && !each.hasLostChanges()));
     all.add(next);
     return new TableStreams(
         current,

@@ -207,8 +207,16 @@ class KinesisDestinationTest {
     calls.sleep(50 * SECOND);
 
     assertThat(awaitText("\"DISABLED\"")).contains("The last changes were not delivered");
-    awaitAlarm("is disabled, and has missed records");
+    awaitAlarm("was disabled, and has missed records");
     awaitCleanup();
+
+    kinesis.isDown = false;
+    enable();
+    calls.sleep(60 * SECOND);
+    assertThat(describe())
+        .containsOnlyOnce("StreamArn")
+        .contains("Before it was enabled again: The last changes were not delivered");
+    assertThat(calls.ok("ListAlarms", "{}").body()).contains("firing").doesNotContain("\"state\":\"resolved");
   }
 
   @Test

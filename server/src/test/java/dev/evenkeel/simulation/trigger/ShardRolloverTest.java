@@ -82,6 +82,20 @@ class ShardRolloverTest {
   }
 
   @Test
+  void aNodeWithAWrongClockAcceptsTheIteratorsOfOthers() {
+    table.calls.anyProcess().machine().jumpClock(TimeUnit.DAYS.toMicros(2));
+    table.calls.sleep(5 * SECOND);
+    for (int round = 0; round < 10; round++) {
+      String iterator = Calls.member(open(shards().getFirst(), "LATEST", ""), "ShardIterator");
+      for (ZonedNode node : table.region.nodes()) {
+        ClientResponse page =
+            table.calls.once(node, "GetRecords", "{'ShardIterator':'%s'}".formatted(iterator));
+        assertThat(page.isOk()).as(page.body()).isTrue();
+      }
+    }
+  }
+
+  @Test
   void aShardClosesFourHoursAfterItsFirstRecord() {
     advanceTo(10, 0);
     table.putAll("ab");

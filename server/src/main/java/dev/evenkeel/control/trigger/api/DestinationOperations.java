@@ -1,5 +1,7 @@
 package dev.evenkeel.control.trigger.api;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.data.model.ApiException;
@@ -224,7 +226,13 @@ record DestinationOperations(Triggers triggers, ClusterVersion version, TableSer
     Table table = service.tables().named(request.need(DESCRIBED));
     JsonOut out =
         JsonOut.start().string("TableName", table.name()).array("KinesisDataStreamDestinations");
+    // AWS lists each data stream once.
+    Map<String, KinesisDestination> latest = new LinkedHashMap<>();
     for (KinesisDestination each : table.derivedState().streams().destinations()) {
+      latest.remove(each.streamArn());
+      latest.put(each.streamArn(), each);
+    }
+    for (KinesisDestination each : latest.values()) {
       String problem = triggers.destinations().problem(table, each);
       out.object()
           .string("StreamArn", each.streamArn())
