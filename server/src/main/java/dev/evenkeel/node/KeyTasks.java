@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.topology.Topology;
@@ -54,9 +55,7 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
       return;
     }
     try {
-      if (accessKeys.shareRemovals(_ -> record(Map.of()))) {
-        topology.keysChanged();
-      }
+      exchangeRemovals(_ -> record(Map.of()));
     } catch (IOException | ApiException e) {
       LOGGER.log(
           System.Logger.Level.WARNING,
@@ -84,18 +83,22 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
   }
 
   /// Records removals in the catalogue, and returns all that it has.
-  ///
-  /// Keys from an old copy may all have been removed since, and applying that would open a single
-  /// process to everyone. It therefore first gets a placeholder key, whose secret nobody knows.
-  private Map<String, Long> record(Map<String, Long> removals) throws IOException {
-    Map<String, Long> all = database.iam().store().addRemovedKeys(removals);
-    if (settings.member() == null && !accessKeys.isEmpty() && accessKeys.listAfter(all).isEmpty()) {
-      LOGGER.log(
-          System.Logger.Level.WARNING,
-          "all restored access keys had been removed; run 'evenkeel keys add', and then remove the placeholder "
-              + accessKeys.add().id());
+  private Map<String, Long> record(Map<String, Long> removals) {
+    return database.iam().store().addRemovedKeys(removals);
+  }
+
+  private void exchangeRemovals(AccessKeys.RemovalStore store) throws IOException {
+    if (accessKeys.shareRemovals(
+        store, settings.member() == null ? KeyTasks::reportPlaceholder : null)) {
+      topology.keysChanged();
     }
-    return all;
+  }
+
+  private static void reportPlaceholder(AccessKey key) {
+    LOGGER.log(
+        System.Logger.Level.WARNING,
+        "all restored access keys had been removed; run 'evenkeel keys add', and then remove the placeholder "
+            + key.id());
   }
 
   void start(TaskRunner runner, @Nullable ArchivedKeys archived, @Nullable EncryptedStore store) {
@@ -135,8 +138,8 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
   }
 
   private void shareRemovals() throws IOException {
-    if (leadsCatalogue() && accessKeys.shareRemovals(this::record)) {
-      topology.keysChanged();
+    if (leadsCatalogue()) {
+      exchangeRemovals(this::record);
     }
   }
 

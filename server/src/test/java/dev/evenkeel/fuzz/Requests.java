@@ -92,6 +92,11 @@ final class Requests {
     if (operation.equals("CreateTable")) {
       requests.define(request);
     }
+    // These operations use the shape of a DynamoDB stream's ARN for that of a Kinesis stream.
+    if (operation.contains("Kinesis") && request.containsKey("StreamArn") && !choices.oneIn(4)) {
+      request.put(
+          "StreamArn", "arn:aws:kinesis:us-east-1:000000000000:stream/s" + choices.below(2));
+    }
     return request;
   }
 

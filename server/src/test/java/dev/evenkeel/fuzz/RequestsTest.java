@@ -28,6 +28,8 @@ class RequestsTest {
           "StartBulkPutItems",
           "DescribeBulkOperation",
           "CancelBulkOperation",
+          "DisableKinesisStreamingDestination",
+          "UpdateKinesisStreamingDestination",
           "SearchVectors",
           "DescribeExport",
           "DescribeGlobalTable",

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -286,7 +287,13 @@ public final class AccessKeys {
   }
 
   /// Exchanges removals with a store, and returns whether that has changed the keys.
-  public boolean shareRemovals(RemovalStore store) throws IOException {
+  ///
+  /// Keys from an old copy may all have been removed since, and applying that would open a single
+  /// process to everyone. It therefore first gets a placeholder key, whose secret nobody knows.
+  ///
+  /// @param onPlaceholder receives that key; null if a lack of keys does not open this process
+  public boolean shareRemovals(RemovalStore store, @Nullable Consumer<AccessKey> onPlaceholder)
+      throws IOException {
     KeyRing before = ring;
     Map<String, Long> removals = before.removals();
     if (haveExisted) {
@@ -299,7 +306,16 @@ public final class AccessKeys {
     } else if (before.equals(KeyRing.NONE)) {
       return false;
     }
-    return !merge(KeyRing.ofRemovals(removals)).equals(before);
+    // Without the lock, a copy could be loaded between the check and the removals.
+    lock.lock();
+    try {
+      if (onPlaceholder != null && !isEmpty() && listAfter(removals).isEmpty()) {
+        onPlaceholder.accept(add());
+      }
+      return !merge(KeyRing.ofRemovals(removals)).equals(before);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Stores the changes that [#merge] could not store. Blocks on disk I/O.

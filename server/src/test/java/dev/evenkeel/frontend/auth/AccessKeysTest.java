@@ -13,11 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +48,27 @@ class AccessKeysTest {
   @BeforeEach
   void setUp() {
     directory = data.resolve("keys");
+  }
+
+  @Test
+  void copyThatIsLoadedDuringAnExchangeOfRemovalsLeavesAKey() throws IOException {
+    AccessKeys keys = AccessKeys.open(directory, RealEnvironment.CLOCK);
+    String removed = keys.add().id();
+    Path file = directory.resolve("access-keys.json");
+    Path copy = Files.copy(file, directory.resolve("copy"));
+    keys.add();
+    keys.remove(removed);
+    List<AccessKey> placeholders = new ArrayList<>();
+
+    keys.shareRemovals(
+        removals -> {
+          Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+          keys.refresh();
+          return removals;
+        },
+        placeholders::add);
+
+    assertThat(keys.list()).isNotEmpty().isEqualTo(placeholders);
   }
 
   @Test

@@ -34,9 +34,11 @@ class RouterAloneTest {
       List.of("TableArn", "LatestStreamArn", "ShardId", "ShardIterator", "BackupArn");
 
   /// Operations whose resources this test does not create. `ControlPlaneTest` sends exports,
-  /// imports and replicas through routers.
+  /// imports, bulk puts and replicas through routers.
   private static final Set<String> UNUSED =
       Set.of(
+          "CancelBulkOperation",
+          "DescribeBulkOperation",
           "DescribeExport",
           "DescribeGlobalTable",
           "DescribeGlobalTableSettings",
@@ -44,6 +46,7 @@ class RouterAloneTest {
           "DescribeTableReplicaAutoScaling",
           "ExportTableToPointInTime",
           "ImportTable",
+          "StartBulkPutItems",
           "UpdateTableReplicaAutoScaling");
 
   /// One step per line: the operation, then its request body.
@@ -84,6 +87,7 @@ class RouterAloneTest {
       RestoreTableFromBackup {"TargetTableName":"copy","BackupArn":"$BackupArn"}
       RestoreTableToPointInTime {"SourceTableName":"tab","TargetTableName":"then","UseLatestRestorableTime":true}
       ListBackups {}
+      ListBulkOperations {}
       ListContributorInsights {}
       ListExports {}
       ListGlobalTables {}
