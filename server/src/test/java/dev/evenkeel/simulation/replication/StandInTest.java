@@ -60,14 +60,15 @@ class StandInTest {
     original = members();
     // A node that still has a moved replica would replace the absent member at once, with its
     // items.
-    long group = Long.parseLong(partition().partition());
-    calls.await(
-        "the moved replicas are deleted",
-        () ->
-            calls.region.nodes().stream()
-                    .filter(node -> requireNonNull(node.storage()).replica(group) != null)
-                    .count()
-                == original.size());
+    for (long group : List.of(Long.parseLong(partition().partition()), SystemPartition.ID)) {
+      calls.await(
+          "the moved replicas are deleted",
+          () ->
+              calls.region.nodes().stream()
+                      .filter(node -> requireNonNull(node.storage()).replica(group) != null)
+                      .count()
+                  == original.size());
+    }
     follower =
         storageReplicas().stream()
             .filter(node -> node.number() != partition().leader())
