@@ -86,7 +86,9 @@ public final class Destinations {
     TriggerStatus status = triggers.status(trigger);
     @Nullable KinesisDestination earlier = recentLoss(table);
     return sentences(
-        sentences(status.isFailing() ? "Delivery is being retried: " + status.error() : "", status.losses()),
+        sentences(
+            status.isFailing() ? "Delivery is being retried: " + status.error() : "",
+            status.losses()),
         earlier != null && earlier.streamArn().equals(destination.streamArn())
             ? "Before it was enabled again: " + earlier.problem()
             : "");
@@ -96,7 +98,8 @@ public final class Destinations {
   /// null. Enabling a destination does not bring those changes back.
   private @Nullable KinesisDestination recentLoss(Table table) {
     return table.derivedState().streams().destinations().reversed().stream()
-        .filter(each -> each.hasLostChanges() && !hasLasted(each.changedMillis(), TriggerStatus.LOSS_SHOWN))
+        .filter(each ->
+            each.hasLostChanges() && !hasLasted(each.changedMillis(), TriggerStatus.LOSS_SHOWN))
         .findFirst()
         .orElse(null);
   }

@@ -107,11 +107,13 @@ public record TableStreams(
         + StreamSettings.HIDDEN;
   }
 
-  /// Makes a destination the last, in place of any for the same data stream. An earlier one that has
-  /// lost changes stays, so that its loss is still reported.
+  /// Makes a destination the last, in place of any for the same data stream. An earlier one that
+  /// has lost changes stays, so that its loss is still reported.
   TableStreams withDestination(KinesisDestination next) {
     List<KinesisDestination> all = new ArrayList<>(destinations);
-    all.removeIf(each -> each.label().equals(next.label()) || (each.streamArn().equals(next.streamArn()) && !each.hasLostChanges()));
+    all.removeIf(each ->
+        each.label().equals(next.label())
+            || (each.streamArn().equals(next.streamArn()) && !each.hasLostChanges()));
     all.add(next);
     return new TableStreams(
         current,

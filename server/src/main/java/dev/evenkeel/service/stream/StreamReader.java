@@ -53,7 +53,8 @@ public final class StreamReader {
   private final Cache<String, ChangePosition> lastRecords =
       Caffeine.newBuilder().maximumSize(CACHED_SHARDS_MAX).executor(Runnable::run).build();
 
-  /// @param clock the cluster's, because any process may receive an iterator that another has issued
+  /// @param clock the cluster's, because any process may receive an iterator that another has
+  ///   issued
   public StreamReader(
       Catalogue catalogue,
       DeletedTables deleted,

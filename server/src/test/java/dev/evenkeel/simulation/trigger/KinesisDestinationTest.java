@@ -216,7 +216,9 @@ class KinesisDestinationTest {
     assertThat(describe())
         .containsOnlyOnce("StreamArn")
         .contains("Before it was enabled again: The last changes were not delivered");
-    assertThat(calls.ok("ListAlarms", "{}").body()).contains("firing").doesNotContain("\"state\":\"resolved");
+    assertThat(calls.ok("ListAlarms", "{}").body())
+        .contains("firing")
+        .doesNotContain("\"state\":\"resolved");
   }
 
   @Test

@@ -1,7 +1,5 @@
 package dev.evenkeel.control.trigger.api;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.data.model.ApiException;
@@ -22,6 +20,8 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
