@@ -234,9 +234,14 @@ class ArchiveBacklogTest {
     region.sleep(4 * Calls.SECOND);
     long time = region.seconds() - 2;
     put(region, 2);
-    region.sleep(Calls.SECOND);
-    region.region.nodes().forEach(node -> Objects.requireNonNull(node.storage()).requestFlush());
-    region.sleep(Calls.SECOND);
+    // Released entries stay readable until their segment is freed, so fill some segments.
+    for (int round = 0; round < 3; round++) {
+      for (int key = 0; key < WRITES / 16; key++) {
+        assertThat(put(region, key).isOk()).isTrue();
+      }
+      region.region.nodes().forEach(node -> Objects.requireNonNull(node.storage()).requestFlush());
+      region.sleep(Calls.SECOND);
+    }
     region.region.nodes().forEach(node -> node.machine().kill());
     region.await(region.region::serves);
     archive.isUnreachable = false;

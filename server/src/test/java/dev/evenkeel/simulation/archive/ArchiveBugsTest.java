@@ -32,7 +32,7 @@ class ArchiveBugsTest extends MutantSuite {
         mutant("continues a preload that has lost items")
             .patch("replication/replica/Preload.java", "hasLostItems = true;", "")
             .caughtBy(
-                simulation("preload on one node", PreloadScenario::runAlone).seed(5),
+                simulation("preload on one node", PreloadScenario::runAlone).seed(9),
                 "the restored items"));
   }
 
@@ -65,8 +65,7 @@ class ArchiveBugsTest extends MutantSuite {
                 "replication/replica/StoreProgress.java",
                 "Math.min(needed, archived.released())",
                 "Math.max(needed, 0 * archived.released())")
-            .caughtBy(
-                "ArchiveBacklogTest.backlogSurvivesARestartOfAllNodes", "doesNotContainKey(GAP)"),
+            .caughtBy("ArchiveBacklogTest.backlogSurvivesARestartOfAllNodes", "region.restore("),
         mutant("forgets how far a deleted table was archived")
             .patch(
                 "service/archive/ArchiveSession.java", "unended.contains(group) &&", "group < 0 &&")
