@@ -162,7 +162,7 @@ record Copies(CheckedTable table, Path buckets) {
                 """
                 'ClientToken':'%s','TableName':'%s',
                 'InputS3Configuration':{%s,'InputFormat':'DYNAMODB_JSON','InputCompressionType':'GZIP'},
-                'OutputS3Configuration':{'S3Bucket':'%s','S3KeyPrefix':'%1$s/reports','OutputType':'ERROR'}
+                'OutputS3Configuration':{'S3Bucket':'%s','S3KeyPrefix':'%1$s/reports','OutputType':['ERROR']}
                 """
                     .formatted(token, COPY, source, table.region.exports()));
     return awaitTransfer(
