@@ -178,7 +178,9 @@ final class CheckedTable {
   }
 
   private void requireTransient(ClientException e) {
-    boolean isRebuilt = region.hasLostQuorum && e.reason().contains("backfilling");
+    // As on AWS, a vector index is reported as missing until its backfill begins.
+    boolean isRebuilt =
+        region.hasLostQuorum && e.reason().matches(".*(backfilling|specified index).*");
     if (!isRebuilt
         && !e.isServerFailure()
         && !e.isThrottled()
