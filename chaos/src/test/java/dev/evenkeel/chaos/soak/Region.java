@@ -34,7 +34,7 @@ final class Region implements Site, AutoCloseable {
   static final int MEMORY_MEGABYTES = 600;
 
   private static final int NODES = 3;
-  private static final Credentials KEY =
+  static final Credentials KEY =
       new Credentials("AKIASOAKSOAKSOAKSOAK", "a-secret-of-the-soak-test", null);
   private static final List<String> BUCKET_KEY =
       variables(BucketServer.ACCESS_KEY, BucketServer.SECRET);

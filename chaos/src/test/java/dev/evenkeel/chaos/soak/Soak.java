@@ -377,7 +377,8 @@ final class Soak implements AutoCloseable {
     int port = ServerProcess.freePort();
     Process restore = east.restore(setup.directory.resolve("restored"), port);
     try {
-      Target target = new Target(URI.create("http://127.0.0.1:" + port), "local", null);
+      // The encrypted archive also restores the access key.
+      Target target = new Target(URI.create("http://127.0.0.1:" + port), "local", Region.KEY);
       Calls restored = new Calls(List.of(target), new LongAdder());
       for (CheckedTable table : tables.stream().filter(each -> each.region == east).toList()) {
         Calls.until(() -> restored.awaitSettled(table.name), Reply::isPresent);
