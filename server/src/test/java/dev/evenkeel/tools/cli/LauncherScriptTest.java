@@ -161,15 +161,13 @@ class LauncherScriptTest {
   }
 
   @Test
-  void passesTheProxyToMaven() throws Exception {
+  void passesTheProxyToMavenAndLeavesNoPassword() throws Exception {
     variables.put("HTTPS_PROXY", "http://me:a%40%3C&@proxy.invalid:3128/");
     variables.put("NO_PROXY", "mirror.invalid, .test");
-    program("bin/mvn", MAVEN + "echo \"$@\" >arguments\n");
+    program("bin/mvn", MAVEN + "[ $1 = --settings ] && cp $2 received\n");
     assertThat(run("start").code()).isZero();
-    assertThat(directory.resolve("arguments"))
-        .content()
-        .startsWith("--settings target/proxy-settings.xml");
-    assertThat(directory.resolve("target/proxy-settings.xml"))
+    assertThat(directory.resolve("target")).isDirectoryNotContaining("glob:**/proxy*");
+    assertThat(directory.resolve("received"))
         .content()
         .contains("<host>proxy.invalid<", "<port>3128<", "<password>a@&lt;&amp;<")
         .contains("|mirror.invalid|", "|*.test<");
