@@ -10,7 +10,6 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.TableShape;
 import dev.evenkeel.tools.transfer.TransferProgress;
 import dev.evenkeel.tools.transfer.Truncation;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -58,15 +57,15 @@ public final class TruncateCommand extends ClientCommand {
     Truncation truncation = new Truncation(client, shape, RETRY_TIMEOUT);
     truncation.requireAllowed();
     if (!isConfirmed) {
-      confirm(
-          context(),
-          "all items of "
-              + table
-              + " at "
-              + client.target().endpoint()
-              + " (about "
-              + shape.items()
-              + ")");
+      context()
+          .confirmDeletion(
+              "all items of "
+                  + table
+                  + " at "
+                  + client.target().endpoint()
+                  + " (about "
+                  + shape.items()
+                  + ")");
     }
     TransferProgress deleted = new TransferProgress();
     try (ProgressLine line = new ProgressLine(context(), deleted)) {
@@ -82,19 +81,5 @@ public final class TruncateCommand extends ClientCommand {
         String.format(
             Locale.ROOT, "deleted %,d %s from %s", count, count == 1 ? "item" : "items", table));
     return ExitCodes.OK;
-  }
-
-  /// Returns only if the user confirms the deletion of the described items.
-  static void confirm(CommandContext context, String items) throws CommandException {
-    if (!context.isErrTerminal()) {
-      throw CommandException.usage("this permanently deletes " + items + "; pass --yes to confirm");
-    }
-    try {
-      if (!context.confirm("Permanently delete " + items + "?")) {
-        throw CommandException.failure("cancelled; no items were deleted");
-      }
-    } catch (IOException e) {
-      throw CommandException.failure("cannot read standard input: " + e.getMessage());
-    }
   }
 }

@@ -98,15 +98,15 @@ public final class TtlCommand {
         // A wrong attribute, such as a creation time, would empty the table within seconds.
         long expired = isConfirmed ? 0 : countExpired(client);
         if (expired > 0) {
-          TruncateCommand.confirm(
-              context(),
-              "the items of "
-                  + table
-                  + " whose "
-                  + attribute
-                  + " is in the past (at least "
-                  + expired
-                  + ")");
+          context()
+              .confirmDeletion(
+                  "the items of "
+                      + table
+                      + " whose "
+                      + attribute
+                      + " is in the past (at least "
+                      + expired
+                      + ")");
         }
         update(client, table, attribute, true);
       }

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.shell;
 
+import dev.evenkeel.config.CommandException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +39,20 @@ public record CommandContext(
     err.flush();
     String reply = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
     return reply != null && reply.strip().matches("(?i)y|yes");
+  }
+
+  /// Returns only if the user confirms the deletion of the described items.
+  public void confirmDeletion(String items) throws CommandException {
+    if (!isErrTerminal) {
+      throw CommandException.usage("this permanently deletes " + items + "; pass --yes to confirm");
+    }
+    try {
+      if (!confirm("Permanently delete " + items + "?")) {
+        throw CommandException.failure("cancelled; no items were deleted");
+      }
+    } catch (IOException e) {
+      throw CommandException.failure("cannot read standard input: " + e.getMessage());
+    }
   }
 
   /// Returns the context of the current process.
