@@ -15,6 +15,7 @@ import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ChunkedObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -54,7 +55,6 @@ final class BulkStages {
 
   /// Stores the list of objects, so that all attempts give a record the same number.
   void list() throws IOException {
-    share.charge(0);
     List<Bucket.Entry> objects = share.listInput();
     ChunkedObject.write(
         share.archive().archive().sink(),
@@ -83,7 +83,6 @@ final class BulkStages {
   ///
   /// @param reports the output bucket
   void put(Bucket reports) throws IOException {
-    share.charge(0);
     // A cluster that was put back is recognized only once it has reached its archive.
     List<Bucket.Entry> objects = listed();
     if (!context.isOriginal().getAsBoolean()) {
@@ -163,10 +162,30 @@ final class BulkStages {
     }
   }
 
+  /// A worker may be paused with writes in hand, so the end is reported only once every partition
+  /// rejects them.
+  static void end(ArchiveContext archive, BulkContext context, Transfer transfer)
+      throws IOException {
+    @Nullable Table table = archive.catalogue().owner(transfer.table());
+    if (table != null && table.status() != Table.Status.DELETING) {
+      BulkPosition ended = BulkPosition.ended(transfer.state().bulk().serial(), transfer.id());
+      fence(context, table.schema().partitioning().all(), ended);
+    }
+    long now = archive.time().wallMillis();
+    archive
+        .transfers()
+        .change(
+            transfer.id(),
+            state -> {
+              End result = Objects.requireNonNull(state.bulk().result());
+              return state.with(new End(result.status(), now, result.code(), result.message()));
+            });
+  }
+
   /// Makes partitions reject all further writes of a bulk put.
   ///
   /// @return the highest serial among the partitions that already did
-  static long fence(BulkContext context, List<Partition> partitions, BulkPosition job)
+  private static long fence(BulkContext context, List<Partition> partitions, BulkPosition job)
       throws IOException {
     List<CompletableFuture<WriteOutcome>> outcomes =
         partitions.stream()

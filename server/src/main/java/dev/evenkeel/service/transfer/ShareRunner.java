@@ -6,7 +6,6 @@ import dev.evenkeel.cluster.catalogue.TransferState.End;
 import dev.evenkeel.cluster.catalogue.TransferState.Stage;
 import dev.evenkeel.cluster.catalogue.TransferState.Status;
 import dev.evenkeel.cluster.catalogue.TransferStore;
-import dev.evenkeel.cluster.message.BulkPosition;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Bucket;
@@ -93,12 +92,16 @@ record ShareRunner(
   private void attempt(Transfer transfer, int number, long nonce, BooleanSupplier isCancelled)
       throws IOException {
     archive.catalogue().refresh();
-    if (transfer.spec() instanceof Transfer.BulkPut spec) {
-      attemptBulkPut(transfer, spec, nonce, isCancelled);
+    if (transfer.state().stage() == Stage.FENCE) {
+      BulkStages.end(archive, bulk, transfer);
       return;
     }
     if (lacksTable(transfer)) {
-      end(transfer, new End(Status.CANCELLED, now(), "", ""));
+      if (transfer.isBulkPut()) {
+        fail(transfer, "DynamoDBResourceNotFoundException", "The table was deleted");
+      } else {
+        end(transfer, new End(Status.CANCELLED, now(), "", ""));
+      }
       return;
     }
     if (transfer.state().stage() == Stage.LOAD) {
@@ -109,14 +112,14 @@ record ShareRunner(
       return;
     }
     Bucket bucket = bucket(transfer.spec().bucket());
-    @Nullable Backup backup = archive.backups().find(transfer.id());
+    @Nullable Backup backup = transfer.isBulkPut() ? null : archive.backups().find(transfer.id());
     String loss =
         backup == null || !transfer.isExport() || transfer.state().problem() == null
             ? ""
             : loss(transfer, backup);
     if (!loss.isEmpty()) {
       fail(transfer, "InternalServerError", loss);
-    } else if (backup != null) {
+    } else if (backup != null || transfer.isBulkPut()) {
       try (JobMeters.Meter meter =
           archive.scheduler().meters().open(TransferStore.meter(transfer))) {
         runStage(
@@ -140,56 +143,6 @@ record ShareRunner(
     return bucket;
   }
 
-  private void attemptBulkPut(
-      Transfer transfer, Transfer.BulkPut spec, long nonce, BooleanSupplier isCancelled)
-      throws IOException {
-    if (transfer.state().stage() == Stage.FENCE) {
-      endBulkPut(transfer);
-    } else if (lacksTable(transfer)) {
-      fail(transfer, "DynamoDBResourceNotFoundException", "The table was deleted");
-    } else {
-      try (JobMeters.Meter meter =
-          archive.scheduler().meters().open(TransferStore.meter(transfer))) {
-        BulkStages stages =
-            new BulkStages(
-                new Share(
-                    archive,
-                    formats,
-                    bucket(spec.bucket()),
-                    transfer,
-                    null,
-                    0,
-                    nonce,
-                    isCancelled,
-                    meter),
-                bulk);
-        if (transfer.state().stage() == Stage.LIST) {
-          stages.list();
-        } else {
-          stages.put(bucket(spec.output().bucket()));
-        }
-      }
-    }
-  }
-
-  /// A worker may be paused with writes in hand, so the end is reported only once every partition
-  /// rejects them.
-  private void endBulkPut(Transfer transfer) throws IOException {
-    @Nullable Table table = archive.catalogue().owner(transfer.table());
-    if (table != null && !lacksTable(transfer)) {
-      BulkPosition ended = BulkPosition.ended(transfer.state().bulk().serial(), transfer.id());
-      BulkStages.fence(bulk, table.schema().partitioning().all(), ended);
-    }
-    archive
-        .transfers()
-        .change(
-            transfer.id(),
-            state -> {
-              End result = Objects.requireNonNull(state.bulk().result());
-              return state.with(new End(result.status(), now(), result.code(), result.message()));
-            });
-  }
-
   /// An incremental export also needs the state at its start.
   private String loss(Transfer export, Backup backup) throws IOException {
     String loss = archive.readers().loss(backup);
@@ -211,7 +164,8 @@ record ShareRunner(
         ExportStages stages = new ExportStages(share, spec);
         complete(transfer, share.number(), stage == Stage.START ? stages.start() : stages.write());
       }
-      case Transfer.BulkPut _ -> throw new IllegalArgumentException("a bulk put has no backup");
+      case Transfer.BulkPut _ when stage == Stage.LIST -> new BulkStages(share, bulk).list();
+      case Transfer.BulkPut spec -> new BulkStages(share, bulk).put(bucket(spec.output().bucket()));
       case Transfer.Import spec -> {
         ImportStages stages = new ImportStages(share, spec);
         complete(

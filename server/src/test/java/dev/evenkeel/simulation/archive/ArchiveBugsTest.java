@@ -252,9 +252,9 @@ class ArchiveBugsTest extends MutantSuite {
                 "BulkPutTest.theChildrenOfASplitDoNotRepeatTheirParentsWrites", "after the split"),
         mutant("a bulk put ends before the partitions reject it")
             .patch(
-                "service/transfer/ShareRunner.java",
-                "table != null && !lacksTable(transfer)",
-                "table != null && lacksTable(transfer)")
+                "service/transfer/BulkStages.java",
+                "table.status() != Table.Status.DELETING",
+                "table.status() == Table.Status.DELETING")
             .caughtBy(
                 "BulkPutTest.aPausedWorkerWritesNothingAfterTheCancellation", "after the end"),
         mutant("an import ends before its table is loaded")
