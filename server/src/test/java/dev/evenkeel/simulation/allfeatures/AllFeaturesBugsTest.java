@@ -89,6 +89,9 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "long due = running + waitMillis;",
                 "long due = candidate.boundary() == Candidate.WHOLE ? running + waitMillis : running;")
             .caughtBy(startFarAhead().seed(27), broken(Guarantee.KEPT)),
+        mutant("deletes a timeline without watching it")
+            .patch("control/backups/TimelineDeletion.java", "requireQuiet(id, issued);", "")
+            .caughtBy(plan(Procedure.DELETE_RUNNING_TIMELINE).seed(1), broken(Guarantee.KEPT)),
         mutant("keeps every snapshot of an idle table")
             .patch("service/archive/Trim.java", "? snapshot.takenMicros()", "? Long.MAX_VALUE")
             .caughtBy(

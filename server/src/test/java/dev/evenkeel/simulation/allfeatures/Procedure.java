@@ -42,7 +42,8 @@ public enum Procedure {
   MISTYPE_ARCHIVE(cluster -> new ArchiveChanges(cluster).mistype()),
   MOVE_ARCHIVE(cluster -> new ArchiveChanges(cluster).move()),
   RESTORE_DAMAGED(cluster -> new DamagedArchive(cluster).run()),
-  CHANGE_SETTINGS(cluster -> cluster.settings.run());
+  CHANGE_SETTINGS(cluster -> cluster.settings.run()),
+  DELETE_RUNNING_TIMELINE(MistakenTimelineDeletion::run);
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Consumer<Cluster> action;
