@@ -47,6 +47,7 @@ class DeletedLogEndTest {
 
     calls.delete("tab");
 
-    assertThat(calls.seconds() - start).isBetween(30L, 60L);
+    // The wait of 30 seconds passes on one node's clock, which may run 5% fast.
+    assertThat(calls.seconds() - start).isBetween(28L, 60L);
   }
 }

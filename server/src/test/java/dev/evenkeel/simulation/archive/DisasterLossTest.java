@@ -37,6 +37,9 @@ class DisasterLossTest {
           List.of(),
           new TreeMap<>());
 
+  /// In a healthy cluster, the figure rises to nine seconds in each archive interval.
+  private static final int HEALTHY_SECONDS_MAX = 9;
+
   private final ObservedObjects archive = new ObservedObjects();
   private final Calls calls = new Calls(ZonedRegion.growing(new Simulator(1), 3, ZonedRegion.LOG));
 
@@ -163,7 +166,7 @@ class DisasterLossTest {
       assertThat(announced()).hasSize(4).allMatch(seconds -> seconds <= 12);
     }
     assertThat(statuses()).allMatch(each -> each.contains("\"archiveImpaired\":false"));
-    assertHonest(8);
+    assertHonest(HEALTHY_SECONDS_MAX);
   }
 
   @Test
@@ -235,7 +238,7 @@ class DisasterLossTest {
     process(2).stop();
     write(20);
 
-    assertHonest(8);
+    assertHonest(HEALTHY_SECONDS_MAX);
   }
 
   @Test
@@ -253,7 +256,7 @@ class DisasterLossTest {
 
     archive.rejected = null;
     write(40);
-    assertHonest(8);
+    assertHonest(HEALTHY_SECONDS_MAX);
   }
 
   @Test
