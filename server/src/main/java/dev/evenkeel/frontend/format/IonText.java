@@ -15,8 +15,9 @@ final class IonText {
   private static final Pattern SYMBOL_ID = Pattern.compile("\\$\\d");
   private static final int SYMBOL_CHARS_MAX = 64 << 10;
 
+  /// Digits after `$` are not a number, and shortening them could turn a name into a symbol ID.
   private static final Pattern LONG_DIGITS =
-      Pattern.compile("(?<![0-9a-fA-F_])[0-9a-fA-F_]{1000,}+");
+      Pattern.compile("(?<![$0-9a-fA-F_])[0-9a-fA-F_]{1000,}+");
   private static final int SHORTENED_DIGITS = 200;
   private static final int KEPT_DIGITS = 8;
 

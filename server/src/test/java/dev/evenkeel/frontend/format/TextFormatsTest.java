@@ -81,6 +81,8 @@ class TextFormatsTest {
                 Map.of(
                     "a" + digits,
                     new AttributeValue.S(digits),
+                    "$" + digits + "a" + digits,
+                    new AttributeValue.S(""),
                     "a" + digits + "0",
                     AttributeValue.B.of(new byte[3_001]))));
 
