@@ -96,7 +96,7 @@ final class Damage {
       case 0 -> position.remove();
       case 1 -> position.set(choices.among(RAW));
       case 2 -> position.set(choices.among(STRINGS));
-      case 3 -> position.set(new Json.Raw(Json.text(choices.among(positions).get())));
+      case 3 -> position.set(copy(choices.among(positions).get()));
       case 4 -> position.set(cut(position.get(), choices));
       default -> position.set(grow(position.get(), choices));
     }
@@ -123,19 +123,24 @@ final class Damage {
       case List<?> list when !list.isEmpty() && isSmall(list) -> {
         List<Object> longer = new ArrayList<>(list);
         for (int i = choices.below(3) == 0 ? 101 : 1; i > 0; i--) {
-          longer.add(list.getFirst());
+          longer.add(copy(list.getFirst()));
         }
         yield longer;
       }
       case Map<?, ?> map when isSmall(map) -> {
         Map<Object, Object> larger = new LinkedHashMap<>(map);
         for (int i = choices.below(3) == 0 ? 101 : 1; i > 0; i--) {
-          larger.put("more-" + i, map.isEmpty() ? "" : map.values().iterator().next());
+          larger.put("more-" + i, map.isEmpty() ? "" : copy(map.values().iterator().next()));
         }
         yield larger;
       }
       default -> value;
     };
+  }
+
+  /// A later mutation of a shared value would grow all its uses, until the request fills the heap.
+  private static Json.Raw copy(Object value) {
+    return new Json.Raw(Json.text(value));
   }
 
   private static boolean isSmall(Object value) {
