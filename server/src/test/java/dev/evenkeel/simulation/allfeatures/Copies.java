@@ -363,7 +363,11 @@ final class Copies {
 
   /// Checks that a cluster which reports no problem can back up, export and restore.
   void checkRestorable() {
-    cluster.admin.awaitHealthy();
+    all.eventually(() -> {
+      String status = cluster.admin.status();
+      Guarantee.JOBS_END.require(
+          !status.contains("\"loss\":\"unknown\""), "some partitions are not archived:", status);
+    });
     cluster.admin.request("VerifyArchive", "auditsUpTo");
     all.eventually(() -> {
       Map<String, AttributeValue> archive = calls.ok("DescribeArchive", "{}").json();

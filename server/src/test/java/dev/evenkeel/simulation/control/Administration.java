@@ -8,6 +8,7 @@ import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -125,6 +126,13 @@ public record Administration(Calls calls, RandomGenerator random) {
     calls.await(
         "a verdict arrives", () -> verdict[0] != null || process.machine().service() != asked);
     return verdict[0] != null ? verdict[0] : HealthVerdict.unknown("the process exited");
+  }
+
+  /// Returns the summary that `evenkeel status` reads from a random process.
+  public String status() {
+    HealthVerdict verdict = awaitHealthy();
+    Database asked = Objects.requireNonNull(calls.anyProcess().machine().service());
+    return asked.status(calls.region.name(), calls.region.zones()).summaryJson(verdict);
   }
 
   public HealthVerdict awaitHealthy() {
