@@ -18,6 +18,7 @@ final class IonText {
   /// Digits after `$` are not a number, and shortening them could turn a name into a symbol ID.
   private static final Pattern LONG_DIGITS =
       Pattern.compile("(?<![$0-9a-fA-F_])[0-9a-fA-F_]{1000,}+");
+
   private static final int SHORTENED_DIGITS = 200;
   private static final int KEPT_DIGITS = 8;
 

@@ -9,6 +9,7 @@ import dev.evenkeel.engine.paxos.RecordFormat;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.replication.partition.ParentRecord;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// The archiver's view of a replica: its chosen entries and snapshots of its state. The log retains
 /// entries until they are archived.
 public final class ArchivedLog {
+  /// An archive outage must not prevent moves, so they wait no longer than this.
+  private static final Duration MOVE_WAIT_MAX = Duration.ofSeconds(30);
+
   private final StorageReplica replica;
   private final ReplicaContext node;
 
@@ -24,6 +28,11 @@ public final class ArchivedLog {
 
   /// The archive does not need the log up to this slot.
   private volatile long upTo;
+
+  /// The slot that a move has waited for, and since when on the monotonic clock.
+  private volatile long awaited;
+
+  private long awaitedSince;
 
   ArchivedLog(StorageReplica replica, ReplicaContext node) {
     this.replica = replica;
@@ -46,6 +55,22 @@ public final class ArchivedLog {
   /// Whether some applied entries are not archived yet. Thread-safe.
   public boolean isBehind() {
     return upTo < replica.state().appliedSlot();
+  }
+
+  /// A new member's log starts after some slot. If all members moved before that slot was archived,
+  /// the archive would have a gap. Returns whether a move can begin. Call only on the serial
+  /// executor.
+  public boolean allowsMoveAfter(long slot, long now) {
+    if (slot > upTo && !isAwaited()) {
+      awaited = slot;
+      awaitedSince = now;
+    }
+    return slot <= upTo || now - awaitedSince >= MOVE_WAIT_MAX.toNanos();
+  }
+
+  /// Whether a move has waited for entries that are still not archived. Thread-safe.
+  public boolean isAwaited() {
+    return awaited > upTo;
   }
 
   /// Returns the slot up to which the archive no longer needs the log.

@@ -541,6 +541,10 @@ public final class Healer implements AutoCloseable {
     }
     ZonePlacement.Move move = found.get();
     joining.put(replica.group(), move.to());
+    Participant participant = replica.participant();
+    if (!replica.progress().archived().allowsMoveAfter(participant.joinBase(), now)) {
+      return;
+    }
     boolean isRequested = requestedMove(replica) != null;
     if (swapIn(replica, move.from(), new Member(move.to(), Member.Kind.LOG), now)) {
       node.probes().hit(isRequested ? "replica.moved-as-asked" : "replica.zone-regained");

@@ -218,7 +218,9 @@ final class ArchiveSession {
         jobs.add(() -> isCaughtUp.compareAndSet(true, archiveAsLeader(group, replica, table)));
       } else {
         group.onLeadershipLost();
-        if (follows) {
+        if (group.takeDrainRequest()) {
+          jobs.add(() -> group.drain(replica, null));
+        } else if (follows) {
           jobs.add(() -> group.archiveAsFollower(replica, reported.get(replica.group())));
         }
       }

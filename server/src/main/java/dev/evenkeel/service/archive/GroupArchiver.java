@@ -8,6 +8,7 @@ import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class GroupArchiver {
   private final ArchiveContext context;
   private final long group;
   private final boolean isNew;
+  private final AtomicBoolean isDrainRequested = new AtomicBoolean();
 
   /// Held while archiving from any replica. Guards `position` and writes to all fields below.
   private final ReentrantLock lock = new ReentrantLock();
@@ -52,6 +54,10 @@ final class GroupArchiver {
   /// Whether the end of the log is recorded in the archive. Lagging routers may still write, and a
   /// later snapshot would add their writes to restores that have already begun.
   private volatile boolean hasEnd;
+
+  /// The latest request for snapshots as of this leader's last snapshot or first pass. A snapshot's
+  /// ID is a time, and seems to fulfil later requests if a clock was ahead.
+  private long knownRequest;
 
   /// The position after which the previous pass found the log on no member, or −1.
   private long unheldAfter = -1;
@@ -91,6 +97,15 @@ final class GroupArchiver {
     repair = request;
   }
 
+  /// Makes the next pass call [#drain] on this follower. Does not block.
+  void requestDrain() {
+    isDrainRequested.set(true);
+  }
+
+  boolean takeDrainRequest() {
+    return isDrainRequested.getAndSet(false);
+  }
+
   /// Notes that another process leads the group. Does not block.
   void onLeadershipLost() {
     isSoleArchiver = false;
@@ -105,6 +120,7 @@ final class GroupArchiver {
     try {
       if (!isSoleArchiver) {
         resume(leader, requirement);
+        knownRequest = snapshotsRequested();
         isSoleArchiver = true;
       }
       if (requirement.isDeleting() && !hasEnd && !leader.state().isSplit()) {
@@ -132,7 +148,7 @@ final class GroupArchiver {
       boolean isDue =
           now.bytes() > Math.max(context.options().snapshotBytes(), leader.state().items().bytes())
               || dependsOnParent(leader)
-              || now.snapshotId() < snapshotsRequested();
+              || Math.min(now.snapshotId(), knownRequest) < snapshotsRequested();
       snapshotReason = isDue ? SnapshotReason.TO_SHORTEN : SnapshotReason.NONE;
       return now.slot();
     } finally {
@@ -269,13 +285,17 @@ final class GroupArchiver {
   /// Writes a snapshot of the leader's data to the archive. Log archiving continues concurrently.
   void snapshot(StorageReplica leader, ArchiveRequirement requirement, Progress progress)
       throws IOException {
-    long micros = Math.max(context.time().wallMicros(), snapshotsRequested());
-    // Release 0.2.0 reads only 32 bits.
-    long id = session.writer().isChained() ? micros : Integer.toUnsignedLong((int) micros);
+    long request = snapshotsRequested();
+    long micros = Math.max(context.time().wallMicros(), request);
     @Nullable Begun begun = beginSnapshot(leader, requirement);
     if (begun == null) {
       return;
     }
+    // Release 0.2.0 reads only 32 bits.
+    long id =
+        session.writer().isChained()
+            ? Math.max(micros, begun.idMin)
+            : Integer.toUnsignedLong((int) micros);
     PartitionSnapshot written;
     try (ArchivedLog.Snapshot snapshot = begun.snapshot) {
       written =
@@ -290,6 +310,7 @@ final class GroupArchiver {
     lock.lock();
     try {
       position.onSnapshot(written);
+      knownRequest = Math.max(knownRequest, request);
       snapshotReason = SnapshotReason.NONE;
       repair = begun.isRepair ? null : repair;
     } finally {
@@ -297,8 +318,9 @@ final class GroupArchiver {
     }
   }
 
+  /// @param idMin sorts the snapshot after an earlier one of the same slot
   private record Begun(
-      ArchivedLog.Snapshot snapshot, @Nullable HashChain chain, boolean isRepair) {}
+      ArchivedLog.Snapshot snapshot, @Nullable HashChain chain, boolean isRepair, long idMin) {}
 
   /// Opens a snapshot, and archives the log up to its slot or records a gap instead. This must come
   /// first, because an archiver that finds a snapshot continues after it.
@@ -326,7 +348,9 @@ final class GroupArchiver {
         write(new Gap(group, damage.slot(), damage.micros(), state.newestCommit()));
       }
       unused = null;
-      return new Begun(snapshot, position.chainAt(state.appliedSlot()), damage != null);
+      ArchivePosition last = position.get();
+      long idMin = last.snapshotSlot() == state.appliedSlot() ? last.snapshotId() + 1 : 0;
+      return new Begun(snapshot, position.chainAt(state.appliedSlot()), damage != null, idMin);
     } finally {
       lock.unlock();
       if (unused != null) {

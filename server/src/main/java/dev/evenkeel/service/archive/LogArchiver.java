@@ -247,7 +247,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
         || isRestoreWaiting()
         || isExportWaiting()
         || steps.unrecorded() != null
-        || hasNewLeader()) {
+        || isLeaderWaiting()) {
       archivedAt = now;
       try {
         archive();
@@ -270,9 +270,9 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
             : POLL_INTERVAL);
   }
 
-  /// Whether a group has gained a local leader since the last iteration. Its table cannot be
-  /// restored until the group has a watermark.
-  private boolean hasNewLeader() {
+  /// Whether a locally led group cannot wait for the interval. A new leader's table cannot be
+  /// restored until the group has a watermark, and a move waits for the entries that it omits.
+  private boolean isLeaderWaiting() {
     @Nullable ArchiveSession current = session;
     return current != null
         && !requirements.isEmpty()
@@ -280,7 +280,8 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
             .anyMatch(each ->
                 requirements.containsKey(each.partition().table())
                     && each.serves()
-                    && !current.hasWatermark(each.group()));
+                    && (!current.hasWatermark(each.group())
+                        || each.progress().archived().isAwaited()));
   }
 
   /// Whether a point-in-time restore is waiting for recent commits to be archived.
@@ -465,19 +466,21 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     }
   }
 
+  /// The group's leader is missing the entry. This replica may be moved before the takeover delay
+  /// has passed, so it archives its entries at once. Blocks.
+  private PlacementMessage.Result offer(long group, long slot) {
+    if (LogHolders.local(context, group, slot) == null) {
+      return new PlacementMessage.Declined("no such entry");
+    }
+    Optional.ofNullable(session).map(it -> it.group(group)).ifPresent(GroupArchiver::requestDrain);
+    archiveNow();
+    return PlacementMessage.Result.CONFIRMED;
+  }
+
   @Override
   public void onRequest(long from, ArchiveMessage request, Consumer<NodeMessage> respond) {
     if (request instanceof ArchiveMessage.HoldsEntry(long group, long slot)) {
-      context
-          .environment()
-          .tasks()
-          .fork(
-              "archive-holds",
-              () ->
-                  respond.accept(
-                      LogHolders.local(context, group, slot) == null
-                          ? new PlacementMessage.Declined("no such entry")
-                          : PlacementMessage.Result.CONFIRMED));
+      context.environment().tasks().fork("archive-holds", () -> respond.accept(offer(group, slot)));
       return;
     }
     if (request instanceof ArchiveMessage.FindProbe probe) {

@@ -80,6 +80,25 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "ArchiveOutageTest.movesLeaveNoGapWhileAReplicaHoldsTheLog",
                 "the archive is missing the log"),
+        mutant("a move does not wait for the archive")
+            .patch(
+                "replication/replica/ArchivedLog.java",
+                "return slot <= upTo ||",
+                "return slot >= 0 ||")
+            .caughtBy("MovedReplicasTest.movesWaitForTheArchive", "the archive is missing the log"),
+        mutant("a follower ignores that its leader is missing entries")
+            .patch("service/archive/GroupArchiver.java", "isDrainRequested.set(true);", "")
+            .caughtBy(
+                "MovedReplicasTest.lastReplicaWithTheLogArchivesItAtOnce",
+                "the archive is missing the log"),
+        mutant("a snapshot's time decides which requests it fulfils")
+            .patch(
+                "service/archive/GroupArchiver.java",
+                "Math.min(now.snapshotId(), knownRequest)",
+                "now.snapshotId()")
+            .caughtBy(
+                "SnapshotRequestTest.snapshotFromAClockThatWasAheadFulfilsNoLaterRequest",
+                "not to be in"),
         mutant("a graceful stop leaves writes unarchived")
             .patch(
                 "service/archive/LogArchiver.java", "drain(failure::isDone);", "drain(() -> true);")

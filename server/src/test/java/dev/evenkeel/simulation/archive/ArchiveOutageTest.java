@@ -27,7 +27,8 @@ class ArchiveOutageTest {
 
   private void drain(int node) {
     calls.ok("DrainNode", "{'Node':%d}".formatted(node));
-    calls.sleep(20 * SECOND);
+    // During an outage, a move waits for the archive for 30 seconds.
+    calls.sleep(50 * SECOND);
   }
 
   @Test
