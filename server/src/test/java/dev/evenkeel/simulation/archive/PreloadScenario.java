@@ -146,6 +146,8 @@ public final class PreloadScenario {
     PreloadScenario scenario = new PreloadScenario(calls);
     calls.region.nodes().forEach(node -> node.machine().store().writeFailures(0.5));
     scenario.restore();
+    // Under these failures, a restore can need hundreds of attempts.
+    calls.simulator.after(50 * Calls.SECOND, "heal", calls.region::heal);
     calls.sleep(10 * Calls.SECOND);
     calls.awaitActive("copy");
     calls.region.heal();
