@@ -256,7 +256,12 @@ final class AuditRound {
           .filter(gap -> gap.slot() > 0 || clockGaps.stream().noneMatch(gap::isWithin))
           .forEach(gap -> list("known gap in " + promise.name + ": " + gap.describe()));
     }
+    // A clock that was ahead can date a deletion from an earlier timeline into this one.
+    boolean isMisdated =
+        clockGaps.stream().anyMatch(gap -> gap.contains(promise.deletedMicros))
+            && promise.table.groups().stream().allMatch(group -> coverage.lastSlot(group) == 0);
     if (promise.deletedMicros > since
+        && !isMisdated
         && !promise.table.groups().stream().map(coverage::gaps).allMatch(Gap::isIntactEnd)) {
       list(
           "known gap in the deleted "

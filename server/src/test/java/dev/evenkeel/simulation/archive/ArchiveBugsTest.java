@@ -91,6 +91,11 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "MovedReplicasTest.lastReplicaWithTheLogArchivesItAtOnce",
                 "the archive is missing the log"),
+        mutant("a wrong clock dates a deletion into a later timeline")
+            .patch("service/archive/AuditRound.java", "&& !isMisdated", "")
+            .caughtBy(
+                "TimelineTest.tableThatWasDeletedUnderAWrongClockIsNoGapInALaterTimeline",
+                "known gap in the deleted"),
         mutant("a snapshot's time decides which requests it fulfils")
             .patch(
                 "service/archive/GroupArchiver.java",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.control.Calls;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -63,6 +64,31 @@ class TimelineTest {
     other.ok("RestoreRegion", "{\"Region\":\"%s\"}".formatted(timeline));
     other.awaitActive("tab");
     assertThat(other.items("tab")).isEqualTo(abandoned);
+  }
+
+  @Test
+  void tableThatWasDeletedUnderAWrongClockIsNoGapInALaterTimeline() {
+    for (ArchivedRegion each : List.of(original, copy)) {
+      each.calls.region.clockError(RecoverableRegion.HOUR_MICROS);
+      each.stop();
+      each.start();
+      each.calls.create("gone");
+      each.calls.recovery("gone", true);
+      each.put("ahead", 10);
+      each.calls.delete("gone");
+      each.calls.region.clockError(0);
+      each.put("corrected", 10);
+      each.stop();
+    }
+    original.start();
+    original.put("abandoned", 50);
+    original.stop();
+
+    startCopy();
+    copy.put("kept", 80);
+
+    assertThat(copy.faults("timeline")).isEqualTo(1);
+    assertThat(copy.verify()).contains("clock was set back").doesNotContain("deleted table");
   }
 
   @Test
