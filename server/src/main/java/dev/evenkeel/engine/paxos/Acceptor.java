@@ -137,7 +137,7 @@ final class Acceptor {
       return;
     }
     if (prepare.ballot().isAbove(promised)) {
-      if (isBound(prepare.ballot().node(), prepare.released(), now)) {
+      if (isBound(prepare.ballot().node(), prepare.released(), now) || wasRemoved(from, prepare)) {
         rejectAsBound(from, prepare.ballot());
         return;
       }
@@ -149,6 +149,13 @@ final class Acceptor {
     } else {
       pendingPrepares.add(new PendingPrepare(promiseRecord, from, prepare));
     }
+  }
+
+  /// A candidate that has missed its own removal cannot lead. On a slow link, its campaigns would
+  /// interrupt every member's campaign before that has ended.
+  private boolean wasRemoved(long candidate, Message.Prepare prepare) {
+    return prepare.from() <= participant.configurations.slot()
+        && !participant.configurations.current().contains(candidate);
   }
 
   /// Promises a ballot, which must be higher than every ballot promised before.

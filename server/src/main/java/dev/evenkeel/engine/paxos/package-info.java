@@ -44,6 +44,7 @@
 /// * While a member's support for a ballot's owner is active (or may be, after a restart: R1), the
 ///   member adopts no ballot of any other node, including itself, unless the owner has released its
 ///   ballot.
+/// * A member rejects a candidate that has missed its own removal.
 /// * A configuration entry is proposed only when all earlier slots are chosen (R7) and any joining
 ///   member has promised the ballot (R8). Nothing is proposed after it until it is chosen (R6). It
 ///   must retain the leader. It must not make a storage replica of a member that has no durable

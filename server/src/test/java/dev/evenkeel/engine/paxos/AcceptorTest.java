@@ -237,6 +237,20 @@ class AcceptorTest {
   }
 
   @Test
+  void rejectsACandidateThatHasMissedItsRemoval() {
+    Configuration withoutC = Subject.configuration(1, Subject.ME, B, Subject.D);
+    Subject subject =
+        new Subject(new Recovered(new Ballot(1, B), 5, 5, withoutC, 5, List.of(), 5, false), false);
+
+    subject.receive(C, new Message.Prepare(new Ballot(8, C), 5, null));
+    assertThat(subject.take(C, Message.Reject.class)).hasSize(1);
+
+    // This candidate may know a later configuration, which includes it again.
+    subject.receive(C, new Message.Prepare(new Ballot(9, C), 6, null));
+    assertThat(subject.ballot()).isEqualTo(new Ballot(9, C));
+  }
+
+  @Test
   void fetchesEvictedEntriesBeforePromising() {
     Subject subject = Subject.leader();
     subject.receive(C, new Message.Prepare(new Ballot(9, C), 1, null));
