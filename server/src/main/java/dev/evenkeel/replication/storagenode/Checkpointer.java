@@ -181,6 +181,8 @@ final class Checkpointer implements AutoCloseable {
     }
     prepared.forEach(each -> each.saved.join());
     if (!flush()) {
+      // An idle replica would be left out of later checkpoints, and never count as stored.
+      prepared.forEach(each -> each.progress.markUnsaved());
       return;
     }
     boolean mustShrink = log.liveSegments() > LAGGING_FACTOR * segmentsMax();

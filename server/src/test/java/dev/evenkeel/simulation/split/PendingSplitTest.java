@@ -8,6 +8,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Administration;
 import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -42,6 +43,23 @@ class PendingSplitTest {
     stopped.resume(false);
     calls.until(
         "ListPartitions", Calls.named("tab"), list -> Calls.members(list, "partition").size() == 2);
+  }
+
+  @Test
+  void theParentIsDroppedAfterAFailedFlush() {
+    calls.create("tab", "");
+    calls.region.machines().forEach(each -> each.store().failFlushes());
+    calls.ok("SplitPartition", "{'TableName':'tab','At':'8000'}");
+    calls.sleep(3 * Calls.SECOND);
+
+    calls.region.heal();
+
+    calls.await(
+        "the parent is gone",
+        () ->
+            calls.region.nodes().stream()
+                .flatMap(node -> Objects.requireNonNull(node.storage()).replicas().stream())
+                .noneMatch(replica -> replica.state().isSplit()));
   }
 
   @Test

@@ -72,6 +72,12 @@ class SplitBugsTest extends MutantSuite {
 
   private static List<Mutant> replicas() {
     return List.of(
+        mutant("takes a replica for saved although the flush has failed")
+            .patch(
+                "replication/storagenode/Checkpointer.java",
+                "prepared.forEach(each -> each.progress.markUnsaved());",
+                "")
+            .caughtBy("PendingSplitTest.theParentIsDroppedAfterAFailedFlush", "the parent is gone"),
         mutant("deletes the children's items with their parent")
             .patch(
                 "replication/storagenode/ReplicaLifecycle.java",
