@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -48,6 +49,9 @@ final class ArchiveSession {
 
   /// Watermarks of the groups that this process leads or has led.
   private final ArchiveWatermarks watermarks = new ArchiveWatermarks();
+
+  /// The groups whose end this process has written, and not yet checked for a duplicate.
+  private final Set<Long> justEnded = ConcurrentHashMap.newKeySet();
 
   /// Whether the groups that existed when the session began have their archivers.
   private boolean hasBegun;
@@ -157,6 +161,28 @@ final class ArchiveSession {
   }
 
   /// Does not block.
+  void onEndWritten(long group) {
+    justEnded.add(group);
+  }
+
+  /// A new leader also writes an end while its predecessor's is on the way, and two ends would mean
+  /// damage. The earliest stays, because restores stop there.
+  private void deleteDuplicateEnds() throws IOException {
+    Map<Long, List<Gap>> ends = Gap.ends(archive);
+    for (long group : new TreeSet<>(justEnded)) {
+      List<String> later =
+          ends.getOrDefault(group, List.of()).stream()
+              .skip(1)
+              .map(end -> end.name(archive.layout()))
+              .toList();
+      if (!later.isEmpty()) {
+        archive.objects().delete(later);
+      }
+      justEnded.remove(group);
+    }
+  }
+
+  /// Does not block.
   void onFailure() {
     failedAt = context.time().monotonicNanos();
   }
@@ -234,6 +260,9 @@ final class ArchiveSession {
         forgetGoneGroups();
         writer.publish(watermarks);
       }
+    }
+    if (!justEnded.isEmpty()) {
+      deleteDuplicateEnds();
     }
     return isCaughtUp.get();
   }

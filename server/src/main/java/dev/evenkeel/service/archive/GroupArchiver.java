@@ -144,6 +144,7 @@ final class GroupArchiver {
                 context.time().wallMicros() + Coverage.CLOCK_SKEW_MAX,
                 Gap.OPEN));
         hasEnd = true;
+        session.onEndWritten(group);
       }
       boolean isDue =
           now.bytes() > Math.max(context.options().snapshotBytes(), leader.state().items().bytes())

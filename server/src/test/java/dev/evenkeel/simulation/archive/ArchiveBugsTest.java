@@ -96,6 +96,11 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "TimelineTest.tableThatWasDeletedUnderAWrongClockIsNoGapInALaterTimeline",
                 "known gap in the deleted"),
+        mutant("keeps the ends of two leaders")
+            .patch("service/archive/ArchiveSession.java", "justEnded.add(group);", "")
+            .caughtBy(
+                "DeletedLogEndTest.twoLeadersThatBothWriteTheEndLeaveNoGap",
+                "known gap in the deleted"),
         mutant("a snapshot's time decides which requests it fulfils")
             .patch(
                 "service/archive/GroupArchiver.java",

@@ -42,6 +42,29 @@ class DeletedLogEndTest {
   }
 
   @Test
+  void twoLeadersThatBothWriteTheEndLeaveNoGap() {
+    archive.rejected = null;
+    calls.sleep(10 * SECOND);
+    String partition = Calls.member(calls.ok("ListPartitions", Calls.named("tab")), "partition");
+    archive.delay(calls.simulator, "archive.*|log-archiver", SECOND / 2);
+    calls.ok("DeleteTable", Calls.named("tab"));
+    for (int i = 0; i < 12; i++) {
+      calls.once("TransferPartition", "{'Partition':'%s','To':%d}".formatted(partition, 1 + i % 3));
+      calls.sleep(SECOND);
+    }
+    archive.onRequest = () -> {};
+    calls.delete("tab");
+
+    long audit = calls.ok("VerifyArchive", "{}").integer("request");
+    assertThat(
+            calls
+                .until(
+                    "DescribeArchive", "{}", it -> it.isOk() && it.integer("auditsUpTo") >= audit)
+                .body())
+        .contains("\"findings\":[]");
+  }
+
+  @Test
   void deletionDoesNotWaitForever() {
     long start = calls.seconds();
 
