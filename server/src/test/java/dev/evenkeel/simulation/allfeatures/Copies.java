@@ -363,6 +363,10 @@ final class Copies {
 
   /// Checks that a cluster which reports no problem can back up, export and restore.
   void checkRestorable() {
+    if (cluster.hadClockStep()) {
+      // Until a step back is confirmed and recorded, every time is rejected.
+      all.sleep(5 * Calls.SECOND);
+    }
     all.eventually(() -> {
       String status = cluster.admin.status();
       Guarantee.JOBS_END.require(

@@ -123,9 +123,9 @@ final class TransactionScenario {
     TransactionsEnd end = new TransactionsEnd(region);
     await("no transaction is left unfinished", end::isSettled);
     if (region.nodes().size() > 3) {
-      await(
-          "the ledger has grown and its split parents are gone",
-          new LedgerGrowth(region)::isComplete);
+      stage = "the ledger has grown and its split parents are gone";
+      // After a lost disk, this can take almost a minute.
+      simulator.await(new LedgerGrowth(region)::isComplete, 2 * TIMEOUT_NANOS);
       region.hit("simulation.ledger-split");
     }
     bank.audit();
