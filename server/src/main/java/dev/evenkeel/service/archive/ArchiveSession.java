@@ -231,6 +231,8 @@ final class ArchiveSession {
     ended = null;
     recordClockGaps(replicas.values());
     groups.keySet().retainAll(replicas.keySet());
+    // Once a table is gone, an earlier end may be an audit's record of damage.
+    justEnded.retainAll(replicas.keySet());
     Map<Long, ArchivePosition> reported =
         follows && writer.isChained() ? leadersPositions(replicas.values()) : Map.of();
     AtomicBoolean isCaughtUp = new AtomicBoolean(true);
