@@ -297,7 +297,8 @@ final class Leader implements Role {
     if (participant.holdsLease(now) && participant.isEligible()) {
       participant.hit("paxos.leader-took-a-higher-ballot");
       participant.campaign(now);
-    } else {
+    } else if (participant.configurations.current().contains(from)) {
+      // An absent member that keeps campaigning must not end every ballot before its barrier.
       participant.resign(0, now);
     }
   }

@@ -81,6 +81,13 @@ class LeaderTest {
   }
 
   @Test
+  void ignoresTheHigherBallotOfANonMemberWithoutLease() {
+    Subject subject = Subject.leader();
+    subject.receive(D, new Message.Reject(subject.ballot(), new Ballot(9, D), false));
+    assertThat(subject.participant.leads()).isTrue();
+  }
+
+  @Test
   void countsItselfWhenItsEntryIsDurable() {
     Subject subject = Subject.leader();
     propose(subject, 1);

@@ -84,13 +84,7 @@ public record Administration(Calls calls, RandomGenerator random) {
         Pattern.compile("\"job\":\\d+,").matcher(calls.ok("DrainNode", number(node)).body());
     assertThat(job.find()).isTrue();
     Pattern done = Pattern.compile(job.group() + "[^}]*\"state\":\"done\"");
-    // On narrow links, copying the replicas can take over a minute.
-    calls.until(
-        calls::anyProcess,
-        "ListJobs",
-        "{}",
-        jobs -> done.matcher(jobs.body()).find(),
-        2 * Calls.TIMEOUT);
+    calls.until("ListJobs", "{}", jobs -> done.matcher(jobs.body()).find());
     calls.region.remove(node);
     calls.until(
         "DecommissionNode",

@@ -170,16 +170,7 @@ public final class Calls {
       String operation,
       String body,
       Predicate<ClientResponse> wanted) {
-    return until(process, operation, body, wanted, TIMEOUT);
-  }
-
-  ClientResponse until(
-      Supplier<ZonedNode> process,
-      String operation,
-      String body,
-      Predicate<ClientResponse> wanted,
-      long timeoutNanos) {
-    long deadline = simulator.nowNanos() + timeoutNanos;
+    long deadline = simulator.nowNanos() + TIMEOUT;
     for (long delay = 10 * MILLI; ; delay = Math.min(2 * delay, SECOND / 2)) {
       ClientResponse response = once(process.get(), operation, body);
       if (wanted.test(response)) {
