@@ -254,6 +254,7 @@ final class AuditRound {
               gap -> gap.to() != Gap.OPEN && gap.from() >= since && gap.contains(gap.from() + 1))
           // A wrong clock can place the start of archiving in the period. No log is lost then.
           .filter(gap -> gap.slot() > 0 || clockGaps.stream().noneMatch(gap::isWithin))
+          .filter(gap -> promise.table.table() != context.ledger().table() || concernsATable(gap))
           .forEach(gap -> list("known gap in " + promise.name + ": " + gap.describe()));
     }
     // A clock that was ahead can date a deletion from an earlier timeline into this one.
@@ -273,6 +274,16 @@ final class AuditRound {
           .filter(gap -> gap.to() > since)
           .forEach(gap -> list("known gap in all tables: " + gap.describe()));
     }
+  }
+
+  /// The ledger is not archived while no table is, and nothing needs it for those times.
+  private boolean concernsATable(Gap ofLedger) {
+    return promises().values().stream()
+        .filter(each -> each.table.table() != context.ledger().table())
+        .anyMatch(each ->
+            each.sinceMicros < ofLedger.to()
+                && (each.isLive()
+                    || ofLedger.from() < each.deletedMicros + Coverage.LEDGER_LOOKAHEAD));
   }
 
   private static String describe(Promise promise, List<TableAudit.Damage> all) {

@@ -101,6 +101,11 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "DeletedLogEndTest.twoLeadersThatBothWriteTheEndLeaveNoGap",
                 "known gap in the deleted"),
+        mutant("reports a gap in the ledger from a time without tables")
+            .patch("service/archive/AuditRound.java", "|| concernsATable(gap)", "|| gap.to() > 0")
+            .caughtBy(
+                "UnarchivedPeriodTest.ledgerIsNotMissedWhileNoTableIsArchived",
+                "known gap in the transaction ledger"),
         mutant("a snapshot's time decides which requests it fulfils")
             .patch(
                 "service/archive/GroupArchiver.java",
