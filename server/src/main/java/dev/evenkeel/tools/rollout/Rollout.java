@@ -180,6 +180,7 @@ public final class Rollout {
     execute(restart);
     failIf(await(() -> reasonNotRestarted(restart)));
     failIf(await(context.cluster::reasonNotHealthy));
+    cancelStop(member);
     save(progress.with(changed, null));
   }
 
@@ -256,9 +257,7 @@ public final class Rollout {
     if (latestDown(remaining).isEmpty()) {
       haltIf(await(() -> reasonNotRestarted(started)));
     }
-    if (!run.isEmpty() && run.equals(run(member))) {
-      cancelStop(member);
-    }
+    cancelStop(member);
     save(progress.with(remaining, null));
   }
 
@@ -390,7 +389,8 @@ public final class Rollout {
     }
   }
 
-  /// Ends the permission of a process that the restart command has left running.
+  /// Ends a permission, which would delay the next restart. A restart does not end it if the
+  /// process was not connected when it was granted, and the command may leave the process running.
   private void cancelStop(Member member) throws InterruptedException {
     try {
       if (!member.isRouter()) {
