@@ -50,6 +50,15 @@ public final class ReplicaView {
     isLost = true;
   }
 
+  /// Records that a copy from the period is put back, with the transactions that had not ended.
+  public void allowRepeatedTransactions(Period copied) {
+    dataset
+        .writes()
+        .filter(each -> each.origin == this && !each.transaction.isEmpty())
+        .filter(each -> each.sent <= copied.to() && each.wasInProgressSince(copied.from()))
+        .forEach(each -> each.mayRepeat = true);
+  }
+
   /// Records that a recovery plan names a transaction that began in the period as possibly partial.
   public void allowPartialTransaction(Period begun) {
     dataset

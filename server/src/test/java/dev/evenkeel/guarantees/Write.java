@@ -19,6 +19,10 @@ public final class Write {
   long acknowledged = Period.NEVER;
   boolean isRejected;
 
+  /// Whether its transaction was in progress in a copy that has been put back, and so may complete
+  /// again at any time.
+  boolean mayRepeat;
+
   /// The writes of its transaction, if any.
   List<Write> transaction = List.of();
 
@@ -75,12 +79,16 @@ public final class Write {
   }
 
   boolean hasDeparted(ReplicaView replica, long before) {
-    return departures.getOrDefault(replica, Period.NEVER) < before;
+    return !mayRepeat && departures.getOrDefault(replica, Period.NEVER) < before;
   }
 
   /// Whether a replica that has not been lost was known to have this write.
   boolean isOwed(long before) {
     return arrivals.keySet().stream().anyMatch(each -> !each.isLost() && hasArrived(each, before));
+  }
+
+  boolean wasInProgressSince(long time) {
+    return acknowledged >= time && (abandoned == Period.NEVER || abandoned + IN_FLIGHT_MAX >= time);
   }
 
   /// Returns the period in which the write was applied, if it was.
@@ -90,6 +98,9 @@ public final class Write {
 
   /// Whether this write is certain to win. Of two concurrent writes, either may.
   boolean beats(Write other) {
+    if (other.mayRepeat) {
+      return false;
+    }
     return other.hasArrived(origin, sent)
         || (origin == other.origin
             ? other.abandoned + IN_FLIGHT_MAX < sent

@@ -70,6 +70,7 @@ final class DirectoryCopies {
     cluster.tables.values().forEach(CheckedTable::pause);
     all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
     cluster.global().view.lose();
+    cluster.global().view.allowRepeatedTransactions(copied);
     all.note("putting back " + copied);
     cluster.triggers.expectCopy();
     cluster.destinations.expectCopy();
