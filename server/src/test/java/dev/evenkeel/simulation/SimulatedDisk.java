@@ -249,7 +249,10 @@ public final class SimulatedDisk implements Disk {
     public void write(long position, ByteBuffer from) throws IOException {
       requireOpen();
       faults.count();
-      report(name, from);
+      // The repair of a log copies a segment in chunks, which begin in the middle of a record.
+      if (position == 0 || !name.contains("unfinished-")) {
+        report(name, from);
+      }
       long growth = Math.max(0, position + from.remaining() - file.size());
       if (growth > 0 && !faults.hasSpace(growth, names.bytes())) {
         throw new IOException("write of " + name + ": No space left on device");

@@ -41,6 +41,8 @@ final class MistakenRecovery {
     cluster.tables.values().forEach(CheckedTable::pause);
     recovery.startSurvivors();
     all.sleepUpTo(5 * SECOND);
+    // The blocked nodes cannot archive their last entries, as in a power failure.
+    cluster.hadPowerFailure = true;
     cluster.region.nodes().forEach(ZonedNode::stop);
     if (all.hasUnreliableClocks) {
       // The replica is refilled as if it had been put back, which needs a repair in this case.
