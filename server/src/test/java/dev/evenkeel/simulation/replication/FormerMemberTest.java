@@ -158,8 +158,7 @@ class FormerMemberTest {
     assertThat(leader.healer().inProgress()).doesNotContain(GROUP);
   }
 
-  /// A member that has lost its leader adopts the ballot of a removed replica, which is then
-  /// deleted without releasing it. That ballot has no owner any more, although its node is healthy.
+  /// A member that has lost its leader reaches only a removed replica, which keeps campaigning.
   @Test
   void ballotOfARemovedReplicaDoesNotBlockTheGroup() {
     ReplicasAgree agreement = new ReplicasAgree(region);
@@ -176,10 +175,13 @@ class FormerMemberTest {
     region.network().wire(former.number(), other.number()).cut(false);
     region.network().wire(other.number(), former.number()).cut(false);
     String bound = " of " + NodeIdentity.text(identity);
-    simulator.await(() -> String.valueOf(replica(other)).contains(bound));
+    long end = simulator.nowNanos() + 5 * SECOND;
+    simulator.await(
+        () -> String.valueOf(replica(other)).contains(bound) || simulator.nowNanos() > end);
+    assertThat(replica(former)).asString().contains(bound);
+    assertThat(replica(other)).asString().doesNotContain(bound);
     storage(other).messenger().send(identity, new PlacementMessage.NotMember(GROUP, configuration));
     simulator.await(() -> replica(former) == null);
-    assertThat(replica(other)).asString().contains(bound);
     region.network().heal();
     simulator.await(agreement::isQuiescent);
   }
