@@ -2,6 +2,8 @@ package dev.evenkeel.simulation.split;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.message.ReplicaMessage;
+import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
@@ -54,6 +56,28 @@ class PendingSplitTest {
 
     calls.region.heal();
 
+    awaitNoParent();
+  }
+
+  @Test
+  void theParentIsDroppedAfterLostReports() {
+    calls.create("tab", "");
+    calls.region.whenReceived(message ->
+        message instanceof ReplicaMessage.Protocol(long group, Message.Accepted it)
+            ? new ReplicaMessage.Protocol(
+                group,
+                new Message.Accepted(
+                    it.ballot(), it.upTo(), it.next(), it.gap(), it.chosen(), 0, it.epoch()))
+            : message);
+    calls.ok("SplitPartition", "{'TableName':'tab','At':'8000'}");
+    calls.sleep(3 * Calls.SECOND);
+
+    calls.region.whenReceived(message -> message);
+
+    awaitNoParent();
+  }
+
+  private void awaitNoParent() {
     calls.await(
         "the parent is gone",
         () ->

@@ -78,6 +78,12 @@ class SplitBugsTest extends MutantSuite {
                 "prepared.forEach(each -> each.progress.markUnsaved());",
                 "")
             .caughtBy("PendingSplitTest.theParentIsDroppedAfterAFailedFlush", "the parent is gone"),
+        mutant("never repeats a lost report of a split")
+            .patch(
+                "control/autoadmin/split/SplitParentCleaner.java",
+                "awaited.forEach(replica.lineage()::requestReport);",
+                "")
+            .caughtBy("PendingSplitTest.theParentIsDroppedAfterLostReports", "the parent is gone"),
         mutant("deletes the children's items with their parent")
             .patch(
                 "replication/storagenode/ReplicaLifecycle.java",

@@ -76,12 +76,17 @@ public final class SplitParentCleaner {
 
   /// Whether every member has stored the split durably or is not a member of the children.
   private boolean isKnownToAll(StorageNode node, StorageReplica replica) {
-    return replica.lineage().membersMissingSplit().join().stream()
-        .allMatch(member ->
-            replica.lineage().children().stream()
-                .allMatch(child ->
-                    excludes(node, child.group(), member)
-                        || descendantsExclude(node, child, member)));
+    List<Long> awaited =
+        replica.lineage().membersMissingSplit().join().stream()
+            .filter(member ->
+                !replica.lineage().children().stream()
+                    .allMatch(child ->
+                        excludes(node, child.group(), member)
+                            || descendantsExclude(node, child, member)))
+            .sorted()
+            .toList();
+    awaited.forEach(replica.lineage()::requestReport);
+    return awaited.isEmpty();
   }
 
   /// A child that has been split in turn never replaces a lost member, and may be gone. The active
