@@ -48,7 +48,7 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("an encrypted archive does not keep the access keys")
             .patch(
                 "frontend/auth/KeyEscrow.java", "if (!archiveKey.isEmpty()) {", "if (node < 0) {")
-            .caughtBy(restoreAfterRotations().seed(1), "lost key"),
+            .caughtBy(restoreAfterRotations().seed(2), "lost key"),
         mutant("a region that was put back is not fenced")
             .patch(
                 "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
