@@ -59,6 +59,9 @@ final class GroupArchiver {
   /// ID is a time, and seems to fulfil later requests if a clock was ahead.
   private long knownRequest;
 
+  /// The latest request that the newest snapshot fulfilled at the leader's last pass.
+  private volatile long fulfilledRequest;
+
   /// The position after which the previous pass found the log on no member, or −1.
   private long unheldAfter = -1;
 
@@ -82,6 +85,11 @@ final class GroupArchiver {
   /// Whether the leader should call [#snapshot]. Does not block.
   boolean needsSnapshot() {
     return !hasEnd && (snapshotReason != SnapshotReason.NONE || repair != null);
+  }
+
+  /// Whether the leader owes no snapshot for an operator's request. Does not block.
+  boolean hasFulfilled(long request) {
+    return hasEnd || fulfilledRequest >= request;
   }
 
   /// Whether a restore cannot reach the group's latest state before its next snapshot. Does not
@@ -146,10 +154,11 @@ final class GroupArchiver {
         hasEnd = true;
         session.onEndWritten(group);
       }
+      fulfilledRequest = Math.min(now.snapshotId(), knownRequest);
       boolean isDue =
           now.bytes() > Math.max(context.options().snapshotBytes(), leader.state().items().bytes())
               || dependsOnParent(leader)
-              || Math.min(now.snapshotId(), knownRequest) < snapshotsRequested();
+              || fulfilledRequest < snapshotsRequested();
       snapshotReason = isDue ? SnapshotReason.TO_SHORTEN : SnapshotReason.NONE;
       return now.slot();
     } finally {

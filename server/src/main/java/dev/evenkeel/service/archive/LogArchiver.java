@@ -327,14 +327,23 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     }
     if (!dueSnapshots(_ -> true).isEmpty()) {
       snapshots.wake();
-    } else if (isCaughtUp
-        && replicas.values().stream()
-            .allMatch(each -> each.state().isSplit() || each.leader() != 0)) {
+    }
+    if (isCaughtUp && replicas.values().stream().allMatch(each -> hasFulfilled(each, requested))) {
       snapshotsUpTo = requested;
     }
     compaction.wake();
     faults.raisePending();
     caughtUpAt = isCaughtUp ? startedAt : caughtUpAt;
+  }
+
+  /// A busy node always has some snapshot due, so only the requested ones count. A group without a
+  /// leader may be led here next.
+  private boolean hasFulfilled(StorageReplica replica, long request) {
+    @Nullable GroupArchiver group = Objects.requireNonNull(session).group(replica.group());
+    return replica.state().isSplit()
+        || (replica.serves()
+            ? group != null && group.hasFulfilled(request)
+            : replica.leader() != 0);
   }
 
   /// Before the archive has an identity, a node cannot verify that its uploads have reached the

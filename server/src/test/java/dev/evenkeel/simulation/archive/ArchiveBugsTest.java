@@ -114,6 +114,14 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "SnapshotRequestTest.snapshotFromAClockThatWasAheadFulfilsNoLaterRequest",
                 "not to be in"),
+        mutant("a request for snapshots also waits for those that nobody requested")
+            .patch(
+                "service/archive/GroupArchiver.java",
+                "hasEnd || fulfilledRequest >= request",
+                "!needsSnapshot()")
+            .caughtBy(
+                "SnapshotRequestTest.requestIsConfirmedWhileOtherSnapshotsAreAlwaysDue",
+                "DescribeArchive"),
         mutant("a graceful stop leaves writes unarchived")
             .patch(
                 "service/archive/LogArchiver.java", "drain(failure::isDone);", "drain(() -> true);")

@@ -4,6 +4,7 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.control.Administration;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,13 +56,9 @@ class DeletedLogEndTest {
     archive.onRequest = () -> {};
     calls.delete("tab");
 
-    long audit = calls.ok("VerifyArchive", "{}").integer("request");
-    assertThat(
-            calls
-                .until(
-                    "DescribeArchive", "{}", it -> it.isOk() && it.integer("auditsUpTo") >= audit)
-                .body())
-        .contains("\"findings\":[]");
+    new Administration(calls, calls.simulator.stream("admin"))
+        .request("VerifyArchive", "auditsUpTo");
+    assertThat(calls.ok("DescribeArchive", "{}").body()).contains("\"findings\":[]");
   }
 
   @Test
