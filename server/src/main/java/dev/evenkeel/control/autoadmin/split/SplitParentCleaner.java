@@ -71,11 +71,13 @@ public final class SplitParentCleaner {
   private boolean canDrop(StorageNode node, StorageReplica replica) {
     return replica.lineage().deliversChanges()
         && dropConditions.stream().allMatch(each -> each.test(replica))
-        && isKnownToAll(node, replica);
+        && pollMembers(node, replica);
   }
 
-  /// Whether every member has stored the split durably or is not a member of the children.
-  private boolean isKnownToAll(StorageNode node, StorageReplica replica) {
+  /// Asks the members that have not reported the split as durable to report again.
+  ///
+  /// @return whether every member has stored the split or is not a member of the children
+  private boolean pollMembers(StorageNode node, StorageReplica replica) {
     List<Long> awaited =
         replica.lineage().membersMissingSplit().join().stream()
             .filter(member ->
