@@ -160,7 +160,10 @@ final class Copies {
       }
       return "";
     }
-    return (response.isOk() ? target.calls.ok("ListJobs", "{}") : response).body();
+    String failure = (response.isOk() ? target.calls.ok("ListJobs", "{}") : response).body();
+    // Until the table is gone, its partitions keep reading the source and reporting its damage.
+    target.awaitJob("DescribeTable", Calls.named(copy), "\"TableStatus\":\"DELETING\"");
+    return failure;
   }
 
   void restore() {

@@ -74,6 +74,7 @@ final class KeyRetirement {
       Set<String> places = census.count().getOrDefault(old.id(), new TreeMap<>()).keySet();
       try {
         census.retire(old.id(), file.of(0).current());
+        cluster.bucket.store().replaceReplica();
         file.remove(old);
         all.note("retired a key");
       } catch (IOException e) {

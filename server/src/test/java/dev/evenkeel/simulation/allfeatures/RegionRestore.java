@@ -56,10 +56,14 @@ final class RegionRestore {
     String timeline = Calls.member(lost.calls.ok("DescribeArchive", "{}"), "timeline");
     Period end = stop();
     new ReplicaChanges(lost).removeLost();
+    long advanced = all.advancedMicros();
     Cluster restored =
         Cluster.start(
             all, lost.name(), all.random.nextBoolean() ? 1 : 3, lost.bucket, Feature.NEWEST);
     all.clusters.set(all.clusters.indexOf(lost), restored);
+    if (all.advancedMicros() != advanced) {
+      restored.setClock(all.advancedMicros());
+    }
 
     long at =
         isMistake ? beforeMistake : all.random.nextLong(all.any(lost.everUsed).since, end.to());

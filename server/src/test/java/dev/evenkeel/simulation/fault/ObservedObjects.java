@@ -73,6 +73,12 @@ public final class ObservedObjects implements ObjectStore {
     names("").forEach(name -> target.put(name, Objects.requireNonNull(objects.get(name))));
   }
 
+  /// Makes a new replica, which has none of the deleted objects.
+  public void replaceReplica() {
+    replica = new MemoryObjectStore();
+    copyTo(replica);
+  }
+
   /// Flips a bit in an object. Flipping it again repairs the object.
   public void flip(String name) {
     byte[] content = Objects.requireNonNull(objects.get(name)).clone();
