@@ -105,6 +105,8 @@ class QuorumLossTest {
   void directoryOfAnEarlierReleaseRecovers() throws Exception {
     try (SecureCluster cluster = new SecureCluster(directory, "east")) {
       cluster.configure("archive=file:" + directory.resolve("archive"));
+      // The current init writes this setting, which the earlier release does not have.
+      cluster.unset("ttl-delay");
       cluster.install(Executable.withoutQuorumRecovery());
       start(cluster);
       cluster.run("status", "--wait");

@@ -90,6 +90,16 @@ final class SecureCluster implements AutoCloseable {
     }
   }
 
+  /// Removes a setting from the configuration file of every process.
+  void unset(String name) throws IOException {
+    for (int node = 0; node <= nodes; node++) {
+      Path file = home(node).resolve("evenkeel.properties");
+      Files.write(
+          file,
+          Files.readAllLines(file).stream().filter(line -> !line.startsWith(name + "=")).toList());
+    }
+  }
+
   /// Sets the build for the processes that start from now on.
   void install(Executable executable) {
     build = executable;
