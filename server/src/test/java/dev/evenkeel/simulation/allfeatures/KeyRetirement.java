@@ -70,11 +70,10 @@ final class KeyRetirement {
   private void retire(EncryptionKey old, boolean isLast) {
     String timeline = "regions/" + Calls.member(calls.ok("DescribeArchive", "{}"), "timeline");
     try (RealEnvironment command = RealEnvironment.inMemory(0, () -> 0, _ -> {})) {
-      KeyCensus census = new KeyCensus(cluster.bucket.store().objects, command.tasks());
+      KeyCensus census = new KeyCensus(cluster.bucket.store().direct(), command.tasks());
       Set<String> places = census.count().getOrDefault(old.id(), new TreeMap<>()).keySet();
       try {
         census.retire(old.id(), file.of(0).current());
-        cluster.bucket.store().replaceReplica();
         file.remove(old);
         all.note("retired a key");
       } catch (IOException e) {

@@ -73,10 +73,12 @@ public final class ObservedObjects implements ObjectStore {
     names("").forEach(name -> target.put(name, Objects.requireNonNull(objects.get(name))));
   }
 
-  /// Makes a new replica, which has none of the deleted objects.
-  public void replaceReplica() {
-    replica = new MemoryObjectStore();
-    copyTo(replica);
+  /// Returns the same objects and replica, without the faults and delays.
+  public ObjectStore direct() {
+    ObservedObjects direct = new ObservedObjects();
+    direct.objects = objects;
+    direct.replica = replica;
+    return direct;
   }
 
   /// Flips a bit in an object. Flipping it again repairs the object.
