@@ -23,7 +23,6 @@ public final class RegionHistory {
   /// The most runs that any region keeps.
   public static final int RUNS_MAX = RetentionLimits.DEFAULT.counts().runs();
 
-  private static final int ABANDONED_MAX = 100;
   private static final String KEY = "history";
 
   private static final Codec<State> CODEC =
@@ -61,7 +60,7 @@ public final class RegionHistory {
     }
   }
 
-  /// @param abandoned the last runs of other histories that the region has already reacted to
+  /// @param abandoned unused; releases up to 0.5.0 need it
   private record State(List<Run> runs, List<Long> abandoned) {
     static final State NONE = new State(List.of(), List.of());
 
@@ -132,23 +131,22 @@ public final class RegionHistory {
     return index >= 0 && ids.lastIndexOf(last) >= index;
   }
 
-  /// Compares a witness's runs with this history.
+  /// Compares a witness's runs with this history. Another history may still be running, and take
+  /// this one's place again. It therefore counts each time that a witness has it.
   ///
-  /// @param onFork called at least once for each other history, with the earliest start of a run
-  ///   that only this history has
+  /// @param onFork called if the witness has another history, with the earliest start of a run that
+  ///   only this history has
   public void compare(List<Long> witnessed, LongConsumer onFork) {
     if (witnessed.isEmpty()) {
       return;
     }
     State state = latest();
-    long last = witnessed.getLast();
-    if (!state.ids().contains(last) && !state.abandoned.contains(last)) {
+    if (!state.ids().contains(witnessed.getLast())) {
       onFork.accept(
           state.runs.reversed().stream()
               .takeWhile(run -> !witnessed.contains(run.id))
               .mapToLong(Run::micros)
               .reduce(own.micros, Math::min));
-      record.update(it -> new State(it.runs, plus(it.abandoned, last, ABANDONED_MAX)));
     }
   }
 

@@ -33,8 +33,9 @@ record Fencing(RegionContext region, Fences fences, StatusStore statuses) {
   }
 
   private void fence(List<Table> tables, long startedMicros) {
+    List<Table> unfenced = tables.stream().filter(each -> fences.find(each.id()) == null).toList();
     fences.add(tables, Math.min(startedMicros, region.time().wallMicros()) - CLOCK_OFFSET_MICROS);
-    for (Table table : tables) {
+    for (Table table : unfenced) {
       LOGGER.log(
           System.Logger.Level.WARNING,
           "table "

@@ -255,6 +255,14 @@ class GlobalTableBugsTest extends MutantSuite {
             .caughtBy(
                 "RegionHistoryTest.aCopyThatIsOnlyOneWriteOldIsRefilled",
                 "assertComplete(east, west)"),
+        mutant("reacts only once to each other history")
+            .patch(
+                "cluster/catalogue/RegionHistory.java",
+                "if (!state.ids().contains(witnessed.getLast())) {",
+                "if (!state.ids().contains(witnessed.getLast()) && !state.abandoned.contains(witnessed.getLast())) { record.update(it -> new State(it.runs, List.of(witnessed.getLast())));")
+            .caughtBy(
+                "RegionHistoryTest.aRegionIsRefilledEachTimeThatItsCloneHasTakenItsPlace",
+                "assertComplete(east, west)"),
         mutant("keeps the deleted items of a copy")
             .patch(
                 "service/globaltable/send/PageComparison.java",

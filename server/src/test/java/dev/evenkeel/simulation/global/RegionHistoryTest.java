@@ -230,6 +230,24 @@ class RegionHistoryTest {
   }
 
   @Test
+  void aRegionIsRefilledEachTimeThatItsCloneHasTakenItsPlace() {
+    start(west);
+    Site clone = startClone(west, copy(west));
+    for (int i = 0; i < 2; i++) {
+      // A floor that has risen would reveal the other history.
+      world.drop(request -> request.operation().equals("Exchange"));
+      sleep(1);
+      world.route(clone);
+      put(east, "missed " + i, "new");
+      clone.awaitValue("missed " + i, "new");
+      sleep(1);
+      world.route(west);
+      world.heal();
+      assertComplete(east, west);
+    }
+  }
+
+  @Test
   void aCopyThatIsOnlyOneWriteOldIsRefilled() {
     start(west);
     world.drop(request -> request.operation().equals("Exchange"));

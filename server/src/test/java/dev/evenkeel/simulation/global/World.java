@@ -97,6 +97,11 @@ public final class World {
     return new Site(calls);
   }
 
+  /// Makes a region's URL lead to this cluster.
+  void route(Site site) {
+    sites.put(site.calls.region.name(), site);
+  }
+
   Collection<Site> sites() {
     return sites.values();
   }
