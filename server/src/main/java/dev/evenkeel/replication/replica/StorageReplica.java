@@ -567,6 +567,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     @Override
     public void based(long slot, Configuration configuration) {
       delivered = slot;
+      StorageReplica.this.configuration = configuration;
       applier.abandon("the replica fell behind");
       applier.takeChosen();
       snapshotInstaller.begin(slot, configuration, participant.ballot());

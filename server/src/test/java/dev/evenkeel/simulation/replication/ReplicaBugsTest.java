@@ -254,6 +254,14 @@ class ReplicaBugsTest extends MutantSuite {
             .caughtBy(
                 "LaggingReplicaTest.replicaIsRebuiltAlthoughHalfOfItsStoreWritesFail",
                 "have counted"),
+        mutant("ignores the configuration that comes with a log's new base")
+            .patch(
+                "replication/replica/StorageReplica.java",
+                "StorageReplica.this.configuration = configuration;",
+                "")
+            .caughtBy(
+                "StandInTest.idlePartitionIsCopiedToANodeThatMissedBecomingAMember",
+                "the items are copied"),
         mutant("accepts a corrupt snapshot chunk")
             .patch(
                 "replication/replica/SnapshotChunks.java",

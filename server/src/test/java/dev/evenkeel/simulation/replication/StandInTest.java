@@ -9,7 +9,9 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.PartitionList;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.engine.paxos.Participant;
 import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
@@ -339,6 +341,42 @@ class StandInTest {
     write(1, 10);
 
     assertThat(calls.simulator.nowNanos() - failedAt).as("the pause of writes").isLessThan(SECOND);
+    assertComplete();
+  }
+
+  @Test
+  void idlePartitionIsCopiedToANodeThatMissedBecomingAMember() {
+    // Frequent scrubs would add entries to the idle log.
+    start(region -> region.scrubOptions(ZonedRegion.DAILY_SCRUB));
+    ZonedNode target =
+        calls.region.nodes().stream()
+            .filter(node -> node != follower && node.zone().equals(follower.zone()))
+            .findFirst()
+            .orElseThrow();
+    String group = partition().partition();
+    Participant log =
+        storageReplicas().stream()
+            .map(node ->
+                requireNonNull(requireNonNull(node.storage()).replica(Long.parseLong(group))))
+            .filter(StorageReplica::serves)
+            .findFirst()
+            .orElseThrow()
+            .participant();
+    long before = log.last();
+    calls.send(
+        follower,
+        "MovePartition",
+        "{'Partition':'%s','From':%d,'To':%d}".formatted(group, follower.number(), target.number()),
+        _ -> {});
+    calls.await("the change is proposed", () -> log.last() > before);
+    target.stop();
+    calls.await("the change is truncated", () -> log.truncated() > before);
+    target.resume(false);
+
+    calls.await(
+        "the items are copied",
+        () -> target.storage() != null && target.storage().jobs().copiedBytes() > 0);
+    awaitHealthy();
     assertComplete();
   }
 }
