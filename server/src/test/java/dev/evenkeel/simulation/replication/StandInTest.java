@@ -46,9 +46,13 @@ class StandInTest {
   private ZonedNode follower;
 
   private void start(Consumer<ZonedRegion> before) {
+    start(TestSeed.VALUE, before);
+  }
+
+  private void start(long seed, Consumer<ZonedRegion> before) {
     calls =
         Calls.start(
-            ZonedRegion.growing(new Simulator(TestSeed.VALUE), 6, ZonedRegion.LOG),
+            ZonedRegion.growing(new Simulator(seed), 6, ZonedRegion.LOG),
             1,
             region -> {
               region.rebuildAfter(Duration.ofNanos(WAIT));
@@ -346,8 +350,9 @@ class StandInTest {
 
   @Test
   void idlePartitionIsCopiedToANodeThatMissedBecomingAMember() {
-    // Frequent scrubs would add entries to the idle log.
-    start(region -> region.scrubOptions(ZonedRegion.DAILY_SCRUB));
+    // With most seeds, the leader keeps the entry for the stopped node. Frequent scrubs would add
+    // entries to the idle log.
+    start(0, region -> region.scrubOptions(ZonedRegion.DAILY_SCRUB));
     ZonedNode target =
         calls.region.nodes().stream()
             .filter(node -> node != follower && node.zone().equals(follower.zone()))
