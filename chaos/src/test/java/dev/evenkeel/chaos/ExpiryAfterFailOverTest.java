@@ -34,7 +34,7 @@ class ExpiryAfterFailOverTest {
     try (SecureCluster east = new SecureCluster(directory, "east");
         SecureCluster west = new SecureCluster(directory, "west");
         LinkProxy toEast = new LinkProxy(east.port(0), this::delay, () -> false)) {
-
+      east.unset("ttl-delay");
       east.startPairedWith(west, toEast.start(), west.port(0));
       east.run("create", "sessions", "id:S");
       call(
