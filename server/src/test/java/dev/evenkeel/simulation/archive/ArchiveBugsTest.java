@@ -32,7 +32,7 @@ class ArchiveBugsTest extends MutantSuite {
         mutant("continues a preload that has lost items")
             .patch("replication/replica/Preload.java", "hasLostItems = true;", "")
             .caughtBy(
-                simulation("preload on one node", PreloadScenario::runAlone).seed(9),
+                simulation("preload on one node", PreloadScenario::runAlone).seed(15),
                 "the restored items"));
   }
 
