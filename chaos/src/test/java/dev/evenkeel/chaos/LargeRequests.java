@@ -180,7 +180,7 @@ final class LargeRequests {
         "40 MB of items",
         "TransactGetItems",
         _ -> transaction(ITEMS, i -> "'Get':{" + key("large", i) + "}"),
-        "4 MB");
+        "response is too large");
     add(
         "large images",
         "GetRecords",
@@ -236,7 +236,7 @@ final class LargeRequests {
         "40 MB of updates",
         "TransactWriteItems",
         _ -> transaction(ITEMS, i -> "'Update':{" + key("large", i) + count + "}"),
-        "4 MB|--memory");
+        "4MB|--memory");
     add(
         "many failed conditions",
         "TransactWriteItems",
