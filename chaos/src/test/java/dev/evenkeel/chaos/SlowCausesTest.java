@@ -174,7 +174,10 @@ class SlowCausesTest {
       }
     }
     attempt("PutItem", item("queue", "k", 1));
+    // A fast machine steps over these items in less than the cluster's 15 ms.
+    cluster.run("config", "set", "slow-request", "3ms");
     load(10, 1, "Scan", _ -> "'TableName':'queue','ConsistentRead':true");
+    cluster.run("config", "reset", "slow-request");
 
     assertThat(mainCause("queue", "--since", "10s"))
         .matches("deleted-items +node " + leader("queue") + " .*");
