@@ -150,7 +150,8 @@ class FormerMemberTest {
     assertThat(leader.healer().inProgress()).contains(GROUP);
 
     region.network().heal();
-    simulator.await(() -> !leader.healer().underReplicated().contains(GROUP));
+    // While the leader outbids the returning member, it has no lease and lists no groups.
+    simulator.await(() -> leader() != null && !leader.healer().underReplicated().contains(GROUP));
     spare.whenReceived(message -> message);
 
     simulator.await(() -> replica(spare) == null, 70 * SECOND);

@@ -281,8 +281,13 @@ class StandInTest {
       default -> storageReplicas().getFirst().stop();
     }
 
+    // Once two running nodes have the items again, the stand-in for a second node may wait.
+    int needed = event.equals("second failure") ? 2 : 3;
+    while (storageReplicas().stream().filter(node -> node.storage() != null).count() < needed) {
+      assertThat(calls.simulator.nowNanos() - start).isLessThan(WAIT / 2);
+      calls.sleep(100 * MILLI);
+    }
     calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
-    assertThat(calls.simulator.nowNanos() - start).isLessThan(WAIT / 2);
     assertThat(storageReplicas()).hasSize(3);
     assertComplete();
   }
@@ -352,7 +357,7 @@ class StandInTest {
   void idlePartitionIsCopiedToANodeThatMissedBecomingAMember() {
     // With most seeds, the leader keeps the entry for the stopped node. Frequent scrubs would add
     // entries to the idle log.
-    start(0, region -> region.scrubOptions(ZonedRegion.DAILY_SCRUB));
+    start(-TestSeed.VALUE, region -> region.scrubOptions(ZonedRegion.DAILY_SCRUB));
     ZonedNode target =
         calls.region.nodes().stream()
             .filter(node -> node != follower && node.zone().equals(follower.zone()))

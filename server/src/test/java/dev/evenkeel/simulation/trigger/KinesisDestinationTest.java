@@ -144,9 +144,14 @@ class KinesisDestinationTest {
     calls.ok(
         "UpdateTable",
         "{'TableName':'orders','StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}}");
+    // Another process may still describe the table as it was before the change.
     String arn =
         Calls.member(
-            calls.untilOk("DescribeTable", Calls.named("orders"), "\"ACTIVE\""), "LatestStreamArn");
+            calls.untilOk(
+                "DescribeTable",
+                Calls.named("orders"),
+                body -> body.contains("\"ACTIVE\"") && body.contains("LatestStreamArn")),
+            "LatestStreamArn");
     write(1);
     disable();
     awaitText("\"DISABLED\"");
