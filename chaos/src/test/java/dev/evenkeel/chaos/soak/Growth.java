@@ -3,7 +3,6 @@ package dev.evenkeel.chaos.soak;
 import dev.evenkeel.chaos.soak.Samples.Sample;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.tools.gameday.Result;
-import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +29,7 @@ final class Growth {
   private static final Duration OBJECT_AGE_MAX = Soak.RETENTION.multipliedBy(6);
 
   /// The directories whose objects last as long as a process or a cluster.
-  private static final Set<String> LASTING = Set.of("writers", "keys", "encryption");
+  private static final Set<String> LASTING = Set.of("archives", "writers", "keys", "encryption");
 
   /// A shorter run has not reached its steady state in the second quarter.
   private static final Duration LENGTH_MIN = Duration.ofHours(1);
@@ -86,7 +85,7 @@ final class Growth {
 
   private static boolean isTooOld(String object, List<Sample> ages) {
     return max(ages.stream()) > OBJECT_AGE_MAX.toSeconds()
-        && !LASTING.contains(new File(object).getParentFile().getName());
+        && Stream.of(object.split("/")).noneMatch(LASTING::contains);
   }
 
   private static double max(Stream<Sample> samples) {
@@ -104,9 +103,9 @@ final class Growth {
   }
 
   private static Result.Check check(String name, List<Sample> samples, Period run) {
-    double[] means =
-        IntStream.range(0, 4).mapToDouble(i -> average(name, in(i, samples, run))).toArray();
-    double ratio = means[3] / means[1];
+    double[] levels =
+        IntStream.range(0, 4).mapToDouble(i -> level(name, in(i, samples, run))).toArray();
+    double ratio = levels[3] / levels[1];
     return new Result.Check(
         name,
         verdict(
@@ -116,12 +115,12 @@ final class Growth {
             run),
         String.format(
             Locale.ROOT,
-            "the last quarter has %.2f times the average of the second (by quarter: %.0f, %.0f, %.0f, %.0f)",
+            "the last quarter has %.2f times the level of the second (by quarter: %.0f, %.0f, %.0f, %.0f)",
             ratio,
-            means[0],
-            means[1],
-            means[2],
-            means[3]));
+            levels[0],
+            levels[1],
+            levels[2],
+            levels[3]));
   }
 
   private static Result.Verdict verdict(boolean hasGrown, Period run) {
@@ -137,10 +136,19 @@ final class Growth {
 
   /// A quarter may be shorter than a cycle of faults. Some faults change the cost of a request many
   /// times over, and a running job adds a quarter to the heap, so those series use the median.
-  private static double average(String name, Stream<Sample> samples) {
+  ///
+  /// The disk usage can quadruple for a few minutes. A leak also raises its troughs, so that series
+  /// uses the tenth percentile.
+  private static double level(String name, Stream<Sample> samples) {
     double[] values = samples.mapToDouble(Sample::value).sorted().toArray();
-    return (name.equals(Samples.CPU) || name.startsWith(Samples.HEAP)) && values.length > 0
+    if (values.length == 0) {
+      return Double.NaN;
+    }
+    if (name.startsWith("Disk")) {
+      return values[values.length / 10];
+    }
+    return name.equals(Samples.CPU) || name.startsWith(Samples.HEAP)
         ? values[values.length / 2]
-        : Arrays.stream(values).average().orElse(Double.NaN);
+        : Arrays.stream(values).average().orElseThrow();
   }
 }

@@ -39,6 +39,15 @@ class GrowthTest {
   }
 
   @Test
+  void aPeakOfDiskUsageIsToldFromALeak() throws IOException {
+    save("Disk with a peak", 120, at -> at > 100 && at < 115 ? 240 : 60);
+    save("Disk with a leak", 120, at -> 60 + 0.2 * at + 40 * (at % 3));
+    assertThat(verdicts())
+        .containsEntry("Disk with a peak", Verdict.PASSED)
+        .containsEntry("Disk with a leak", Verdict.FAILED);
+  }
+
+  @Test
   void aSlowLeakOfObjectsIsToldFromAFluctuation() throws IOException {
     save(Samples.INSTANCES + "Fluctuating of node 1", 120, at -> 60 + 80 * (at % 17));
     assertThat(verdicts()).containsEntry(OBJECTS, Verdict.PASSED);
@@ -59,7 +68,7 @@ class GrowthTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"log/1, 30, PASSED", "log/1, 40, FAILED", "keys/1, 120, PASSED"})
+  @CsvSource({"log/1, 30, PASSED", "log/1, 40, FAILED", "keys/ids/7/1, 120, PASSED"})
   void onlyLastingObjectsMayGrowOld(String object, int minutes, Verdict expected)
       throws IOException {
     save(Samples.AGE + object, 120, at -> 60 * Math.min(at, minutes));
