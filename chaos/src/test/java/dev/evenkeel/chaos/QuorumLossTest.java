@@ -107,9 +107,13 @@ class QuorumLossTest {
       cluster.configure("archive=file:" + directory.resolve("archive"));
       // The current init writes this setting, which the earlier release does not have.
       cluster.unset("ttl-delay");
-      cluster.install(Executable.withoutQuorumRecovery());
+      Executable earlier = Executable.withoutQuorumRecovery();
+      cluster.install(earlier);
       start(cluster);
-      cluster.run("status", "--wait");
+      // The current command rejects that release's status, which does not report encryption.
+      Executable.Result status =
+          earlier.run(cluster.environment(), "status", "--wait", "--timeout", "120");
+      assertThat(status.status()).as(status.output()).isZero();
       List.of(1, 2, 0, SecureCluster.ROUTER).forEach(cluster::kill);
       Path unusable = Files.createFile(directory.resolve("unusable"));
       assertThat(attempt(cluster, 0, "--archive", "file:" + unusable).output())
