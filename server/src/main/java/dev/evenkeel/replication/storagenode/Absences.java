@@ -36,6 +36,9 @@ public final class Absences {
 
   private volatile @Nullable Permit permit;
 
+  /// The absent nodes whose wait was over at the last poll. Accessed only by the ticker.
+  private Set<Long> overdue = Set.of();
+
   private record Permit(int node, long untilNanos) {}
 
   /// The wait for one node.
@@ -54,6 +57,14 @@ public final class Absences {
   /// Records that a node may stay stopped for this much longer. It replaces any earlier permit.
   public void onPermit(int number, Duration remaining) {
     permit = new Permit(number, now() + remaining.toNanos());
+  }
+
+  /// Returns whether a wait has ended since the last call.
+  boolean poll() {
+    Set<Long> before = overdue;
+    overdue = new HashSet<>(since.keySet());
+    overdue.removeIf(member -> remainingWait(member).isPresent());
+    return !before.containsAll(overdue);
   }
 
   /// Returns the wait for a member that is missing, or nothing if its items are needed now.
@@ -110,6 +121,14 @@ public final class Absences {
         member.node(),
         Member.Kind.LOG,
         new Member.StandIn(absent, waits && stores > 1 && remainingWait(absent).isPresent()));
+  }
+
+  /// Whether a member is a stand-in that must go on waiting for a node that is still absent.
+  boolean keepsWaiting(Configuration configuration, Member member, long now) {
+    return member.standIn() instanceof Member.StandIn(long absent, _)
+        && !node.support().isHeld(absent, now)
+        && member.waits()
+        && review(configuration, member, now).waits();
   }
 
   /// Ends the absences of the stable nodes for which no log replica stands in.

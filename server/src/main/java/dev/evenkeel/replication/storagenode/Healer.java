@@ -236,7 +236,8 @@ public final class Healer implements AutoCloseable {
   /// Starts a pass in the background if one is due. Called by the ticker.
   ///
   /// A pass covers only the groups that need healing or have changed, so idle groups cost almost
-  /// nothing. All groups are scanned when a node fails or joins, and periodically.
+  /// nothing. All groups are scanned when a node fails or joins, when a wait ends, and
+  /// periodically.
   ///
   /// @return the nanoseconds until the next pass is due, or [Long#MAX_VALUE] if no group needs
   ///   healing and the pass can wait for the next heartbeat
@@ -257,7 +258,7 @@ public final class Healer implements AutoCloseable {
         nodesChanged = false;
         hasNodeChanges = true;
       }
-      boolean all = hasNodeChanges || now - nextFullScanAt >= 0;
+      boolean all = absences.poll() || hasNodeChanges || now - nextFullScanAt >= 0;
       if (all) {
         nextFullScanAt = now + FULL_SCAN_INTERVAL.toNanos();
       }
@@ -298,6 +299,9 @@ public final class Healer implements AutoCloseable {
             || open++ < MOVES_MAX) {
           replica.step(at -> heal(replica, at));
         }
+        if (onlyWaits(replica, now)) {
+          active.remove(group);
+        }
       } else if (replica == null || !isSettling(replica)) {
         active.remove(group);
         joining.remove(group);
@@ -306,6 +310,20 @@ public final class Healer implements AutoCloseable {
     }
     hasActiveGroups = !active.isEmpty();
     isPassRunning = false;
+  }
+
+  /// Thousands of groups can wait for a node for days, and a step for each of them in every pass
+  /// would take much CPU time. Such groups are therefore left to the full scans.
+  private boolean onlyWaits(StorageReplica replica, long now) {
+    Configuration configuration = replica.configuration();
+    return replica.serves()
+        && !isSettling(replica)
+        && !hasOnlyStorageReplicas(configuration)
+        && configuration.members().stream()
+            .allMatch(member ->
+                !failureDetector.hasFailed(member.node(), now)
+                    && (member.kind() == Member.Kind.STORAGE
+                        || absences.keepsWaiting(configuration, member, now)));
   }
 
   /// A split parent's membership is fixed, so copies stand in for members that are missing, have

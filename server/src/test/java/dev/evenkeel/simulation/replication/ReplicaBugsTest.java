@@ -334,6 +334,10 @@ class ReplicaBugsTest extends MutantSuite {
                 "participant.configuration().replacing(leaving, added)",
                 "participant.configuration().with(added)")
             .caughtBy("SnapshotTest.chunksRespectTheRateLimit", "await(agreement::isQuiescent)"),
+        mutant("keeps polling a group that only waits")
+            .patch(
+                "replication/storagenode/Healer.java", "if (onlyWaits(replica, now))", "if (false)")
+            .caughtBy("StandInTest.idlePartitionSendsFewMessagesWhileItWaits", "to be less than"),
         mutant("takes back a stale member before it has caught up")
             .patch(
                 "replication/storagenode/Healer.java",

@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.PartitionList;
 import dev.evenkeel.data.text.SyntaxException;
@@ -20,6 +22,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -290,6 +293,31 @@ class StandInTest {
     calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
     assertThat(storageReplicas()).hasSize(3);
     assertComplete();
+  }
+
+  @Test
+  void idlePartitionSendsFewMessagesWhileItWaits() {
+    start(region -> {
+      region.scrubOptions(ZonedRegion.DAILY_SCRUB);
+      region.rebuildAfter(Duration.ofHours(1));
+    });
+    long group = Long.parseLong(partition().partition());
+    follower.stop();
+    awaitStandIn();
+    calls.sleep(10 * SECOND);
+    List<NodeMessage> received = new ArrayList<>();
+    for (ZonedNode node : calls.region.nodes()) {
+      node.whenReceived(message -> {
+        if (message instanceof ReplicaMessage.Protocol(long to, _) && to == group) {
+          received.add(message);
+        }
+        return message;
+      });
+    }
+
+    calls.sleep(60 * SECOND);
+
+    assertThat(received).hasSizeLessThan(60);
   }
 
   @Test

@@ -28,6 +28,7 @@ final class ClusterAtScale {
 
   private static final int SPLITS = 100;
   private static final int SPLIT_SECONDS = 10;
+  private static final int WAIT_SECONDS = 10;
   private static final int HEALING_SECONDS_MAX = 3_600;
 
   private final Calls calls;
@@ -39,15 +40,17 @@ final class ClusterAtScale {
   ///
   /// @param idle per second
   /// @param split per split, beyond the idle work
-  /// @param zoneLoss until every group has three storage replicas again
+  /// @param zoneLoss until every group has three votes again
+  /// @param waiting per second, while the groups wait for the zone
+  /// @param rebuild from the end of that wait until every group has three storage replicas again
   record Result(
       int nodes,
       int partitions,
       Work idle,
       Work split,
       Work zoneLoss,
-      double electedSeconds,
-      double healedSeconds) {}
+      Work waiting,
+      Work rebuild) {}
 
   ClusterAtScale(int nodes) {
     calls =
@@ -78,22 +81,26 @@ final class ClusterAtScale {
                 splitting.busiest() - SPLIT_SECONDS * idle.busiest(),
                 splitting.median() - SPLIT_SECONDS * idle.median())
             .dividedBy(SPLITS);
-    double[] seconds = new double[2];
+    long groups = count(StorageReplica::serves);
     Work zoneLoss =
         meter.during(() -> {
-          long groups = count(StorageReplica::serves);
           region.nodes().stream().filter(node -> node.zone().equals("c")).forEach(ZonedNode::stop);
-          seconds[0] = await(groups, StorageReplica::serves);
-          seconds[1] = seconds[0] + await(groups, this::leadsHealedGroup);
+          await(groups, replica -> leadsOnly(replica, this::isRunning));
         });
+    calls.sleep(WAIT_SECONDS * SECOND);
+    Work waiting = meter.during(() -> calls.sleep(WAIT_SECONDS * SECOND)).dividedBy(WAIT_SECONDS);
+    calls.ok("SetSetting", "{'Name':'rebuild-after','Value':'0'}");
+    Predicate<Member> hasItems =
+        member -> member.kind() == Member.Kind.STORAGE && isRunning(member);
+    Work rebuild = meter.during(() -> await(groups, replica -> leadsOnly(replica, hasItems)));
     return new Result(
         region.nodes().size(),
         tables * PARTITIONS_PER_TABLE,
         idle,
         split,
         zoneLoss,
-        seconds[0],
-        seconds[1]);
+        waiting,
+        rebuild);
   }
 
   private void split() {
@@ -113,19 +120,19 @@ final class ClusterAtScale {
     calls.sleep(end - calls.simulator.nowNanos());
   }
 
-  private boolean leadsHealedGroup(StorageReplica replica) {
-    return replica.serves()
-        && replica.configuration().members().stream()
-            .allMatch(member ->
-                member.kind() == Member.Kind.STORAGE
-                    && !region.zones().of(member.node()).equals("c"));
+  private static boolean leadsOnly(StorageReplica replica, Predicate<Member> wanted) {
+    return replica.serves() && replica.configuration().members().stream().allMatch(wanted);
   }
 
-  /// Waits until enough replicas match, and returns the seconds that this took.
-  private int await(long groups, Predicate<StorageReplica> filter) {
+  private boolean isRunning(Member member) {
+    return !region.zones().of(member.node()).equals("c");
+  }
+
+  /// Waits until enough replicas match.
+  private void await(long groups, Predicate<StorageReplica> filter) {
     for (int seconds = 0; seconds < HEALING_SECONDS_MAX; seconds++) {
       if (count(filter) >= groups) {
-        return seconds;
+        return;
       }
       calls.sleep(SECOND);
     }

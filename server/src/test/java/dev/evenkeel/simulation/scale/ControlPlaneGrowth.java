@@ -16,7 +16,7 @@ final class ControlPlaneGrowth {
   static void main(String[] arguments) {
     LogManager.getLogManager().reset();
     System.out.println(
-        "| Nodes | Partitions | Idle, per second | Per split | Loss of a zone | All groups have a leader | All groups are healed | CPU time of the run |");
+        "| Nodes | Partitions | Idle, per second | Per split | Loss of a zone | Waiting for it, per second | Rebuild | CPU time of the run |");
     System.out.println("|---|---|---|---|---|---|---|---|");
     for (String nodes : arguments) {
       Duration before = cpuTime();
@@ -24,7 +24,7 @@ final class ControlPlaneGrowth {
       System.out.println(
           String.format(
               Locale.ROOT,
-              "| %d | %,d | %.1f ms (%.1f) | %.2f ms (%.2f) | %.1f s (%.1f) | %.0f s | %.0f s | %.1f min |",
+              "| %d | %,d | %.1f ms (%.1f) | %.2f ms (%.2f) | %.1f s (%.1f) | %.1f ms (%.1f) | %.1f s (%.1f) | %.1f min |",
               result.nodes(),
               result.partitions(),
               result.idle().busiest(),
@@ -33,8 +33,10 @@ final class ControlPlaneGrowth {
               result.split().median(),
               result.zoneLoss().busiest() / 1e3,
               result.zoneLoss().median() / 1e3,
-              result.electedSeconds(),
-              result.healedSeconds(),
+              result.waiting().busiest(),
+              result.waiting().median(),
+              result.rebuild().busiest() / 1e3,
+              result.rebuild().median() / 1e3,
               cpuTime().minus(before).toSeconds() / 60.0));
     }
   }
