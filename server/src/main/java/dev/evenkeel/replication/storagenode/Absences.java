@@ -123,7 +123,7 @@ public final class Absences {
         new Member.StandIn(absent, waits && stores > 1 && remainingWait(absent).isPresent()));
   }
 
-  /// Whether a member is a stand-in that must go on waiting for a node that is still absent.
+  /// Whether a member is a stand-in that must keep waiting for a node that is still absent.
   boolean keepsWaiting(Configuration configuration, Member member, long now) {
     return member.standIn() instanceof Member.StandIn(long absent, _)
         && !node.support().isHeld(absent, now)
