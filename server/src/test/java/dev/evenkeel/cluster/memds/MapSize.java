@@ -50,6 +50,8 @@ final class MapSize {
   private record Size(double whole, double tree, double lookups) {}
 
   static void main(String[] arguments) throws IOException {
+    // The heap of a new JVM still shrinks, by more than the smallest map takes. Discard one run.
+    new MapSize(PARTITIONS.getFirst()).measure();
     List<Size> sizes = new ArrayList<>();
     for (int partitions : PARTITIONS) {
       Size size = new MapSize(partitions).measure();
