@@ -419,9 +419,10 @@ final class RegionProcesses implements AutoCloseable {
     return value;
   }
 
-  /// Returns the peers that a node reports as connected.
+  /// Returns the peers that a node reports as connected, or none if the node does not respond.
   List<?> peers(int node) {
-    return (List<?>) at(Objects.requireNonNull(status(node), "no status"), "peers");
+    Map<?, ?> status = status(node);
+    return status == null ? List.of() : (List<?>) at(status, "peers");
   }
 
   /// Returns the peers to which a node reports no direct connection.
