@@ -276,12 +276,13 @@ final class AuditRound {
     }
   }
 
-  /// The ledger is not archived while no table is, and nothing needs it for those times.
+  /// The ledger is not archived while no table is, and nothing needs it for those times. A restore
+  /// reads the ledger at a later time than the table.
   private boolean concernsATable(Gap ofLedger) {
     return promises().values().stream()
         .filter(each -> each.table.table() != context.ledger().table())
         .anyMatch(each ->
-            each.sinceMicros < ofLedger.to()
+            each.sinceMicros + Coverage.LEDGER_LOOKAHEAD < ofLedger.to()
                 && (each.isLive()
                     || ofLedger.from() < each.deletedMicros + Coverage.LEDGER_LOOKAHEAD));
   }

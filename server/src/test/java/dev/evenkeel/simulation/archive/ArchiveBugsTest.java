@@ -101,6 +101,14 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "DeletedLogEndTest.twoLeadersThatBothWriteTheEndLeaveNoGap",
                 "known gap in the deleted"),
+        mutant("reports a gap in the ledger that ends before a restore reads it")
+            .patch(
+                "service/archive/AuditRound.java",
+                "each.sinceMicros + Coverage.LEDGER_LOOKAHEAD",
+                "each.sinceMicros")
+            .caughtBy(
+                "UnarchivedPeriodTest.ledgerMayResumeJustAfterTheTable",
+                "known gap in the transaction ledger"),
         mutant("reports a gap in the ledger from a time without tables")
             .patch("service/archive/AuditRound.java", "|| concernsATable(gap)", "|| gap.to() > 0")
             .caughtBy(

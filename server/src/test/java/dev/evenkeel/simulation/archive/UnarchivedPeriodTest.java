@@ -4,6 +4,7 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.TestSeed;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
@@ -16,13 +17,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class UnarchivedPeriodTest {
-  private final ArchivedRegion region =
-      new ArchivedRegion(
-          1, each -> each.archiveOptions(ZonedRegion.ARCHIVED.recoverableTablesOnly()));
-  private final Calls calls = region.calls;
-
   @Test
   void ledgerIsNotMissedWhileNoTableIsArchived() {
+    assertNoGapAfterUnarchivedPeriod(1);
+  }
+
+  /// With this seed, the ledger's first snapshot is taken 0.5 s after the table's period starts.
+  @Test
+  void ledgerMayResumeJustAfterTheTable() {
+    assertNoGapAfterUnarchivedPeriod(1_825_846_260 - TestSeed.VALUE);
+  }
+
+  private static void assertNoGapAfterUnarchivedPeriod(long seed) {
+    ArchivedRegion region =
+        new ArchivedRegion(
+            seed, each -> each.archiveOptions(ZonedRegion.ARCHIVED.recoverableTablesOnly()));
+    Calls calls = region.calls;
     calls.create("plain", "");
     calls.delete("tab");
     calls.sleep(25 * SECOND);
