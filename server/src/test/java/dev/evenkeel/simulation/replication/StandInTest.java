@@ -184,8 +184,9 @@ class StandInTest {
     for (int time = 0; time < 2; time++) {
       away.forEach(ZonedNode::stop);
       awaitStandIn();
-      // Enough for checkpoints, which must keep the entries that the absent member needs.
-      write(100, 40_000);
+      // Enough for checkpoints, which must keep the entries that the absent member needs. Both
+      // rounds together must stay below nine segments, above which the log drops those entries.
+      write(80, 40_000);
       calls.sleep(WAIT / 4);
       away.forEach(node -> node.resume(false));
       calls.untilOk(

@@ -27,8 +27,9 @@ class UnknownTablesTest {
   private static final int CLIENTS = 20;
   private static final int REFRESHES_PER_SECOND = 100;
 
-  /// Background tasks send the system partition about ten other requests per second.
-  private static final int BACKGROUND_REQUESTS_MAX = 20;
+  /// Background tasks send the system partition about ten other requests per second, and twice as
+  /// many when several tasks are due at once.
+  private static final int BACKGROUND_REQUESTS_MAX = 30;
 
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
   private final List<Request> requests = new ArrayList<>();
