@@ -96,6 +96,33 @@ class CheckerTest {
   }
 
   @Test
+  void aWriteJustAfterAClockIsCorrectedMayLose() {
+    clock.set(SECOND, -HOUR);
+    write(west, "earlier", 10);
+    clock.set(20 * SECOND, 0);
+
+    write(east, "just after", 21);
+    east.checkRead("k", "earlier", at(22));
+    write(west, "again", 23);
+    write(east, "much later", 26);
+    assertBreaks(Guarantee.DURABLE, () -> east.checkRead("k", "again", at(27)));
+  }
+
+  @Test
+  void onlyAnOpenTransactionMayCompleteInACopyThatIsPutBack() {
+    write(east, "first", 1);
+    Write.transaction(east.write("k", "open", 2 * SECOND));
+    Write.transaction(write(east, "after the copy", 5));
+
+    ReplicaView putBack = east.forkPutBack(Map.of("k", "first"), at(3), 10 * SECOND);
+
+    putBack.checkRead("k", "first", at(11));
+    putBack.checkRead("k", "open", at(12));
+    assertBreaks(Guarantee.DURABLE, () -> putBack.checkRead("k", "first", at(13)));
+    assertBreaks(Guarantee.AUTHENTIC, () -> putBack.checkRead("k", "after the copy", at(13)));
+  }
+
+  @Test
   void regionsMustAgreeOnOneOfTheLastWrites() {
     write(east, "old", 1);
     write(west, "one", 10);

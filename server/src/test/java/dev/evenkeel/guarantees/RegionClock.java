@@ -38,6 +38,13 @@ public final class RegionClock {
     return extremes(period).min().orElseThrow() - TOLERANCE;
   }
 
+  /// Like [#lowest], for the time of a write. A node follows a step of its clock only once the
+  /// other nodes have reported the same.
+  long lowestUsed(Period period) {
+    long lag = Math.min(period.from(), 5 * TOLERANCE);
+    return Math.min(lowest(period), lowest(new Period(period.from() - lag, period.from())) + lag);
+  }
+
   private LongStream extremes(Period period) {
     LongStream steps =
         offsets.subMap(period.from(), false, period.to(), true).keySet().stream()

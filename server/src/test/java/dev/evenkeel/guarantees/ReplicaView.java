@@ -44,6 +44,20 @@ public final class ReplicaView {
     return fork;
   }
 
+  /// Like [#fork], for a copy from the period that has been put back. Its transactions that had not
+  /// ended may still complete after the items were read.
+  public ReplicaView forkPutBack(Map<String, String> items, Period copied, long now) {
+    ReplicaView fork = fork(items, clock);
+    openTransactions(copied)
+        .filter(each -> !each.isRejected && !Objects.equals(each.value, items.get(each.key)))
+        .forEach(each -> {
+          Write write = fork.write(each.key, each.value, now);
+          write.expireAt(each.expires);
+          write.abandon(now);
+        });
+    return fork;
+  }
+
   /// Records that the operator has accepted the loss of this replica. Only the writes that another
   /// replica has returned or claimed must survive.
   public void lose() {
@@ -52,11 +66,14 @@ public final class ReplicaView {
 
   /// Records that a copy from the period is put back, with the transactions that had not ended.
   public void allowRepeatedTransactions(Period copied) {
-    dataset
+    openTransactions(copied).forEach(each -> each.mayRepeat = true);
+  }
+
+  private Stream<Write> openTransactions(Period period) {
+    return dataset
         .writes()
         .filter(each -> each.origin == this && !each.transaction.isEmpty())
-        .filter(each -> each.sent <= copied.to() && each.wasInProgressSince(copied.from()))
-        .forEach(each -> each.mayRepeat = true);
+        .filter(each -> each.sent <= period.to() && each.wasInProgressSince(period.from()));
   }
 
   /// Records that a recovery plan names a transaction that began in the period as possibly partial.

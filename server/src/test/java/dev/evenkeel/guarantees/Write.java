@@ -104,7 +104,7 @@ public final class Write {
     return other.hasArrived(origin, sent)
         || (origin == other.origin
             ? other.abandoned + IN_FLIGHT_MAX < sent
-            : origin.dataset.highestClock(other.period().to()) < origin.clock.lowest(period()));
+            : origin.dataset.highestClock(other.period().to()) < origin.clock.lowestUsed(period()));
   }
 
   @Override

@@ -91,7 +91,7 @@ final class DirectoryCopies {
       ReplicaView before = cluster.table(name).view;
       Map<String, String> items = cluster.items(name);
       before.checkRestored(items, copied, cluster.clock, all.now());
-      cluster.use(name, before.fork(items, cluster.clock));
+      cluster.use(name, before.forkPutBack(items, copied, all.now()));
     }
     all.sleepUpTo(5 * SECOND);
     all.checkConvergence();
