@@ -232,6 +232,11 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
             .sorted(Comparator.comparing(node -> node == self))
             .toList();
     Difference difference = narrow(job, round, right, wrong.getFirst());
+    // While this check waited for the archive, another may have found that the majority is wrong.
+    if (source == CheckReplicas.MAJORITY
+        && findings.isOpen(ScrubFinding.Kind.REPLICA, job.partition())) {
+      return new Report(Outcome.DIFFERENT, "", false);
+    }
     ScrubMessage.Discard discard =
         new ScrubMessage.Discard(
             round.state.appliedSlot(),

@@ -361,6 +361,14 @@ class ReplicaBugsTest extends MutantSuite {
             .caughtBy(
                 "ZonePlacementTest.movesOneOfTwoMembersInAZoneToAnEmptyZone",
                 "assertThat(PLACEMENT.move(GROUP, members(1, 2, 4), node(2), nodes(1, 2, 3, 4, 5)))"),
+        mutant("a running check overwrites the right replica of an open finding")
+            .patch(
+                "service/scrub/ReplicaCheck.java",
+                "findings.isOpen(ScrubFinding.Kind.REPLICA, job.partition())",
+                "wrong.isEmpty()")
+            .caughtBy(
+                "ScrubTest.checkThatOverlapsAFindingKeepsTheRightReplica",
+                "the findings after the overlap"),
         mutant("a later scrub ends an open finding")
             .patch(
                 "service/scrub/ScrubCoordinator.java", "&& !open.isEmpty()", "&& open.size() < 0")

@@ -317,6 +317,35 @@ class ScrubTest {
     assertThat(get(nodes.get(0), item)).isEqualTo(right);
   }
 
+  /// The coordinator starts no check while a finding is open, but the check of a scheduled cycle
+  /// may already be running. The test produces such a check by removing the choice from a repair.
+  @Test
+  void checkThatOverlapsAFindingKeepsTheRightReplica() throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    byte[] right = get(nodes.get(2), item);
+    set(nodes.get(0), item, null);
+    set(nodes.get(1), item, null);
+    region.scrub();
+    AtomicBoolean isChanged = new AtomicBoolean();
+    calls.region.whenReceived(message -> {
+      if (message instanceof ScrubMessage.Poll(long id, long group, ScrubMessage.CheckReplicas _)) {
+        isChanged.set(true);
+        return new ScrubMessage.Poll(
+            id, group, new ScrubMessage.CheckReplicas(true, ScrubMessage.CheckReplicas.MAJORITY));
+      }
+      return message;
+    });
+
+    region.archive.isUnreachable = true;
+    String status = region.repair(table, "3");
+
+    assertThat(isChanged).isTrue();
+    assertThat(findings(status))
+        .as("the findings after the overlap")
+        .containsExactly("replica open 0");
+    assertThat(get(nodes.get(2), item)).isEqualTo(right);
+  }
+
   /// The archive of a split's children starts from a snapshot of the wrong data.
   @ParameterizedTest
   @CsvSource({"2, replica", "3, archive"})
