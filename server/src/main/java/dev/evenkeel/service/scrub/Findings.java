@@ -67,6 +67,25 @@ final class Findings {
     return open(kind, partition).isPresent();
   }
 
+  /// Whether the coordinator would now decline to check the partition without a choice. Blocks.
+  boolean awaitsChoice(Partition partition) {
+    return !new ScrubPlan(context.catalogue())
+        .openGroups(context.store().findings().read(), partition)
+        .isEmpty();
+  }
+
+  /// Returns the nodes whose replicas were discarded after the open finding about the partition's
+  /// replicas was stored. Findings are stored in order. Blocks.
+  List<Integer> rebuiltSinceOpen(Partition partition) {
+    return context.store().findings().read().stream()
+        .filter(
+            each -> each.kind() == ScrubFinding.Kind.REPLICA && each.group() == partition.group())
+        .dropWhile(each -> each.state() != ScrubFinding.State.OPEN)
+        .filter(each -> each.state() == ScrubFinding.State.REPAIRING)
+        .map(ScrubFinding::node)
+        .toList();
+  }
+
   /// Records that an open finding has been repaired, so that a later check may resolve it. Blocks.
   void markRepairing(ScrubFinding.Kind kind, Partition partition) {
     open(kind, partition)

@@ -110,12 +110,12 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
     }
     Round round = round(job, DigestBuilder.ALL);
     boolean isRepairing = findings.isRepairing(job.partition());
-    if (request.source() != CheckReplicas.MAJORITY && !isRepairing) {
+    if (request.source() != CheckReplicas.MAJORITY) {
       // The finding names the request, so that a repeated check rejects the same choice again.
       String changed =
           "has copies that have changed since the last finding, so scrub rejected repair request "
               + context.store().request().read().number();
-      if (isOutdated(job, round) || shows(job, changed + " (")) {
+      if (isOutdated(job, round, request.source()) || shows(job, changed + " (")) {
         return reportOpen(job, round, reference(job, round), changed);
       }
     }
@@ -233,8 +233,7 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
             .toList();
     Difference difference = narrow(job, round, right, wrong.getFirst());
     // While this check waited for the archive, another may have found that the majority is wrong.
-    if (source == CheckReplicas.MAJORITY
-        && findings.isOpen(ScrubFinding.Kind.REPLICA, job.partition())) {
+    if (source == CheckReplicas.MAJORITY && findings.awaitsChoice(job.partition())) {
       return new Report(Outcome.DIFFERENT, "", false);
     }
     ScrubMessage.Discard discard =
@@ -268,7 +267,12 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
 
   /// Whether the open finding shows other replicas as equal than are now. The replica that the
   /// operator has chosen may have been rebuilt from a wrong one.
-  private boolean isOutdated(ScrubJob job, Round round) {
+  private boolean isOutdated(ScrubJob job, Round round, int source) {
+    List<Integer> rebuilt = findings.rebuiltSinceOpen(job.partition());
+    if (!rebuilt.isEmpty()) {
+      // A repair changes the copies itself, but never the chosen one.
+      return rebuilt.contains(source);
+    }
     return findings
         .open(ScrubFinding.Kind.REPLICA, job.partition())
         .map(finding -> finding.message().replace(EQUALS_ARCHIVE, "").replace(", archive)", ")"))

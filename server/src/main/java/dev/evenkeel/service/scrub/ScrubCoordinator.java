@@ -306,12 +306,7 @@ final class ScrubCoordinator {
   /// ends the finding: the right copy may have become unreachable, or have been replaced by a
   /// snapshot of a wrong one, so a later comparison proves nothing.
   private Report runOn(Check check, Partition partition, ScrubRun now, List<ScrubFinding> earlier) {
-    List<Long> open =
-        earlier.stream()
-            .filter(
-                each -> each.state() == ScrubFinding.State.OPEN && plan.concerns(each, partition))
-            .map(ScrubFinding::group)
-            .toList();
+    List<Long> open = plan.openGroups(earlier, partition);
     CheckReplicas replicas = now.scope().task();
     if (replicas.source() == CheckReplicas.MAJORITY && !open.isEmpty()) {
       return new Report(Outcome.DIFFERENT, "", false);

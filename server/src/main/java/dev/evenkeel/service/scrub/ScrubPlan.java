@@ -78,10 +78,20 @@ record ScrubPlan(Catalogue catalogue) {
         .toList();
   }
 
+  /// Returns the groups of the open findings that concern the partition. While there are any, only
+  /// the operator may choose among its copies.
+  List<Long> openGroups(List<ScrubFinding> findings, Partition partition) {
+    return findings.stream()
+        .filter(each -> each.state() == ScrubFinding.State.OPEN && concerns(each, partition))
+        .map(ScrubFinding::group)
+        .toList();
+  }
+
   /// Whether the finding was made in the partition, or in a partition that it was split from.
-  boolean concerns(ScrubFinding finding, Partition partition) {
-    return partitions(new Check(finding.table(), false, finding.group())).stream()
-        .anyMatch(each -> each.group() == partition.group());
+  private boolean concerns(ScrubFinding finding, Partition partition) {
+    return finding.group() == partition.group()
+        || partitions(new Check(finding.table(), false, finding.group())).stream()
+            .anyMatch(each -> each.group() == partition.group());
   }
 
   private static Stream<Partition> descendants(Partitioning partitioning, long group) {

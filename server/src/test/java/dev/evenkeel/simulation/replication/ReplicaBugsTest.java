@@ -364,11 +364,17 @@ class ReplicaBugsTest extends MutantSuite {
         mutant("a running check overwrites the right replica of an open finding")
             .patch(
                 "service/scrub/ReplicaCheck.java",
-                "findings.isOpen(ScrubFinding.Kind.REPLICA, job.partition())",
+                "findings.awaitsChoice(job.partition())",
                 "wrong.isEmpty()")
             .caughtBy(
                 "ScrubTest.checkThatOverlapsAFindingKeepsTheRightReplica",
                 "the findings after the overlap"),
+        mutant("a repair accepts a replica that an earlier repair has overwritten")
+            .patch(
+                "service/scrub/ReplicaCheck.java", "rebuilt.contains(source)", "rebuilt.isEmpty()")
+            .caughtBy(
+                "ScrubTest.aReplicaThatWasOverwrittenCannotBeChosen",
+                "the choice of an overwritten replica"),
         mutant("a later scrub ends an open finding")
             .patch(
                 "service/scrub/ScrubCoordinator.java", "&& !open.isEmpty()", "&& open.size() < 0")

@@ -346,6 +346,28 @@ class ScrubTest {
     assertThat(get(nodes.get(2), item)).isEqualTo(right);
   }
 
+  @Test
+  void aReplicaThatWasOverwrittenCannotBeChosen() throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    byte[] right = get(nodes.get(2), item);
+    set(nodes.get(0), item, null);
+    set(nodes.get(1), item, null);
+    region.scrub();
+    // Without the archive, the mistaken repair stays unverified.
+    region.archive.isUnreachable = true;
+    region.repair(table, "1");
+    region.archive.isUnreachable = false;
+    calls.sleep(30 * SECOND);
+
+    assertThat(region.repair(table, "3"))
+        .as("the choice of an overwritten replica")
+        .contains("have changed", "(node 1 = node 2 = node 3, archive)");
+
+    region.repair(table, "archive");
+    assertThat(get(nodes.get(2), item)).isEqualTo(right);
+    region.assertAllEqual();
+  }
+
   /// The archive of a split's children starts from a snapshot of the wrong data.
   @ParameterizedTest
   @CsvSource({"2, replica", "3, archive"})
