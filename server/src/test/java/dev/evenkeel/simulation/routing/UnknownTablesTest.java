@@ -71,7 +71,7 @@ class UnknownTablesTest {
     assertThat(responses)
         .allMatch(response -> response.error().equals("ResourceNotFoundException"));
     assertThat(requests).noneMatch(Request.ReadPage.class::isInstance);
-    assertThat(requests).hasSizeBetween(1, 9);
+    assertRefreshesBetween(1, 9);
 
     // A table just created through another node must still be found.
     OneGroup.assertOk(group.calls.once("CreateTable", Session.creation("last")));
@@ -90,9 +90,11 @@ class UnknownTablesTest {
     }
     group.calls.sleep(OneGroup.SECOND);
     assertThat(responses[0]).isGreaterThan(3 * REFRESHES_PER_SECOND);
-    assertThat(requests)
-        .filteredOn(Request.ReadUpdates.class::isInstance)
-        .hasSizeBetween(REFRESHES_PER_SECOND - 10, REFRESHES_PER_SECOND + 10);
+    assertRefreshesBetween(REFRESHES_PER_SECOND - 10, REFRESHES_PER_SECOND + 10);
+  }
+
+  private void assertRefreshesBetween(int min, int max) {
+    assertThat(requests).filteredOn(Request.ReadUpdates.class::isInstance).hasSizeBetween(min, max);
     assertThat(requests)
         .filteredOn(request -> !(request instanceof Request.ReadUpdates))
         .hasSizeLessThanOrEqualTo(BACKGROUND_REQUESTS_MAX);
