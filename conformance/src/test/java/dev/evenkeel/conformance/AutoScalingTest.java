@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.applicationautoscaling.ApplicationAutoScalingClient;
@@ -22,6 +23,7 @@ import software.amazon.awssdk.services.dynamodb.model.BillingMode;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputDescription;
 
 /// Tests table auto scaling through the SDK's Application Auto Scaling client.
+@Tag("extended")
 class AutoScalingTest {
   private static final ServiceNamespace DYNAMODB = ServiceNamespace.DYNAMODB;
   private static final ScalableDimension WRITES =

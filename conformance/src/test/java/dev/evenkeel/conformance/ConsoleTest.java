@@ -51,8 +51,8 @@ class ConsoleTest {
   @Test
   @Tag("slow")
   @Tag("long")
-  void passesBrowserTestsOnACluster() throws IOException, InterruptedException {
-    assertPasses("test:cluster");
+  void passesLongBrowserTests() throws IOException, InterruptedException {
+    assertPasses("test:long");
   }
 
   private void assertPasses(String script) throws IOException, InterruptedException {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compares policy evaluation with `iam-simulate`, which runs as a separate process.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class PolicyOracleTest {
   private static final int CASES = 10_000;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);

@@ -21,10 +21,12 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests access control across restarts, and the parts of it that are not API operations.
+@Tag("extended")
 class AccessLifecycleTest {
   @TempDir private Path directory;
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// Verifies that every node and router reports the archive status of the whole region.
 @Tag("seeded")
+@Tag("extended")
 class ArchiveStatusTest {
   private static final HealthVerdict HEALTHY =
       new HealthVerdict(

@@ -29,9 +29,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Verifies that the documented metric names match `/metrics` and that the documented alerts fire.
+@Tag("extended")
 class DocumentedMetricsTest {
   private static final Path DOCUMENTS = Path.of("../docs");
   private static final Path RULES = Path.of("../monitoring/alerts.yml");

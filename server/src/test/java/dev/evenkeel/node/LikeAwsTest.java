@@ -236,6 +236,8 @@ class LikeAwsTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void tableSwitchesToOnDemandFourTimesADay() {
     String onDemand = "'BillingMode':'PAY_PER_REQUEST'";
     for (int i = 0; i < 4; i++) {

@@ -8,9 +8,11 @@ import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.kit.Await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("extended")
 class RestoredKeysTest {
   @TempDir private Path directory;
 

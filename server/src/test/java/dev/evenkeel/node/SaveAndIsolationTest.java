@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The states from which a test can start.
+@Tag("extended")
 class SaveAndIsolationTest {
   private static final String STREAM =
       ",'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_IMAGE'}";

@@ -15,11 +15,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tests `evenkeel stream`.
 @Timeout(60)
+@Tag("extended")
 class StreamCommandTest extends NodeCommands {
   private final ByteArrayOutputStream followed = new ByteArrayOutputStream();
   private final ByteArrayOutputStream notes = new ByteArrayOutputStream();

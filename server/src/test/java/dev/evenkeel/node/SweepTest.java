@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Sweeps an application that has one of four usual bugs, and then its fixed version.
+@Tag("extended")
 class SweepTest extends TestServerFixture {
   private static final String INCREMENT =
       "{'TableName':'things','UpdateExpression':'ADD n :one','ExpressionAttributeValues':{':one':{'N':'1'}},'Key':"

@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that each workload accepts a correct server, and notices one acknowledged write that is
 /// lost.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class WorkloadsTest extends NodeCommands {
   private static final int WRITES = 300;
   private static final Set<String> WRITING =

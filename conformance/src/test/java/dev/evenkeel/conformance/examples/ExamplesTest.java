@@ -37,6 +37,8 @@ class ExamplesTest {
 
   /// Uses the launchers' sources. `make dist-test` runs the same examples with the packages.
   @ParameterizedTest
+  @Tag("slow")
+  @Tag("long")
   @CsvSource({"jest, npm", "vitest, npm", "pytest, python"})
   void testRunner(String runner, String launcher, @TempDir Path project) throws Exception {
     Tool tool =

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /// their product. The tests that do not measure allocations would take hours otherwise, and so rely
 /// on the timeout.
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class ComplexityTest {
   private static final int ATTRIBUTES = 60_000;
   private static final String BLANKS = " ".repeat(390_000);

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.kit.NewTable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Tests on-demand backups, point-in-time recovery and restores.
+@Tag("extended")
 class BackupsTest {
   private static final Pattern ARN = Pattern.compile("'BackupArn':'([^']+)'");
   private static final Pattern LATEST = Pattern.compile("'LatestRestorableDateTime':([0-9.E]+)");

@@ -19,10 +19,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs all endpoint tests over TLS.
+@Tag("extended")
 class EncryptedEndpointTest extends HttpEndpointTest {
   @TempDir private static Path directory;
   private static EndpointTls tls;

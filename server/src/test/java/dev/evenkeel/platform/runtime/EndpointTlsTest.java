@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the certificate that a server presents to clients, and the host name that they must use.
+@Tag("extended")
 class EndpointTlsTest {
   @TempDir private static Path directory;
   private static Certificates authority;

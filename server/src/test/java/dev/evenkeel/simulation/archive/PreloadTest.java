@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests preloading, in which each replica of a restored table reads the backup directly.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class PreloadTest {
   private static PreloadScenario withoutFaults() {
     return new PreloadScenario(Calls.start(1, 3, 1));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the batches that a function receives from one partition, for each option of a mapping.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class DeliveryTest {
   private static final String TO_BUCKET =
       ",'DestinationConfig':{'OnFailure':{'Destination':'arn:aws:s3:::failed'}}";

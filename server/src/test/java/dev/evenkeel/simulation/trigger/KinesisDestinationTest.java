@@ -25,11 +25,13 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Checks what a Kinesis data stream receives from a table without a stream of its own.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class KinesisDestinationTest {
   private static final String DESTINATION =
       "{'TableName':'orders','StreamArn':'" + SimulatedKinesis.ARN + "'%s}";

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the launcher scripts in a temporary project with stubs for Maven and the JDK. The `java`
 /// stub prints its arguments.
+@Tag("extended")
 class LauncherScriptTest {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final String WRAPPER = ".mvn/wrapper/maven-wrapper.properties";

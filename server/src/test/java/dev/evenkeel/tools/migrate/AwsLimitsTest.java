@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks migrations against the limits and the empty pages of AWS.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class AwsLimitsTest extends MigrationFixture {
   @Test
   void theCutoverContinuesWithTheFollowersIterators() throws Exception {

@@ -10,11 +10,13 @@ import dev.evenkeel.tools.stream.HttpStream;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("extended")
 class MigrateCommandTest extends MigrationFixture {
   @Test
   void movesTheDefinitionTheItemsAndLaterChanges() throws Exception {
