@@ -224,6 +224,8 @@ class BucketTransferTest {
 
   /// Spark 4.1 does not run on JDK 25, so `SPARK_JAVA_HOME` must name an earlier one.
   @Test
+  @Tag("slow")
+  @Tag("long")
   void sparkReadsAnExport() throws Exception {
     Tool tool =
         Tool.in(directory)

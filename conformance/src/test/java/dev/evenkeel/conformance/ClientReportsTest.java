@@ -44,7 +44,8 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /// Each client makes one valid write, one invalid write, and one read from a closed port with two
 /// attempts. It reports them to a node that requires signatures.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class ClientReportsTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final String TABLE = "orders";

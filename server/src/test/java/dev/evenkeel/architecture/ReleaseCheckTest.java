@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `scripts/release-check` in a repository whose parts are stubs.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class ReleaseCheckTest {
   private static final String PARTS =
       """

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `export` in a process with the heap that the launcher gives it.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class ExportHeapTest extends NodeCommands {
   @Test
   void fullPagesOfTinyValuesAreExported(@TempDir Path directory) throws Exception {

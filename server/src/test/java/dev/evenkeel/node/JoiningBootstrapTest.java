@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a cluster whose nodes all use `--join`, and whose first node has `--bootstrap`.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 @Timeout(120)
 class JoiningBootstrapTest {
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Follows the manual's steps for `evenkeel start --regions`.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class LocalRegionsTest {
   private static final String KEY = "{\"id\":\"1\"}";
 

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests who may collect a support bundle, and which processes it covers.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 @Timeout(180)
 class SupportBundleTest {
   private static final String SECRET = "a-secret-for-all-keys";

@@ -47,6 +47,8 @@ class ExamplesTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void shop() throws Exception {
     tool()
         .require(

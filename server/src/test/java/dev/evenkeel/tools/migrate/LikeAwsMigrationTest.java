@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Migrates a table between two servers that have AWS's timing and limits.
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class LikeAwsMigrationTest extends MigrationFixture {
   private String startNode(Path directory) throws Exception {
     Settings settings =
