@@ -43,12 +43,11 @@ final class Follower implements Role {
   }
 
   /// Whether this node owns the promised ballot but can no longer campaign, for example because its
-  /// disk is full or a crash left it with an incomplete snapshot. The other members may still
-  /// receive its heartbeats and keep waiting for it.
+  /// disk is full, a crash left it with an incomplete snapshot, or it has completed its own
+  /// removal. The members may still receive its heartbeats and keep waiting for it.
   private boolean ownsUnusableBallot() {
     return participant.acceptor.promised().node() == participant.self
         && !participant.isEligible()
-        && participant.configurations.current().contains(participant.self)
         && participant.acceptor.isPromiseDurable();
   }
 

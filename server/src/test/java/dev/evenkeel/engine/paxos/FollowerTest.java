@@ -147,6 +147,21 @@ class FollowerTest {
     assertThat(subject.ballot()).isEqualTo(new Ballot(6, Subject.ME));
   }
 
+  /// A new leader may have to complete its own removal, and its only Resign message may be lost.
+  @Test
+  void removedLeaderKeepsResigning() {
+    Ballot own = new Ballot(1, Subject.ME);
+    Configuration others = Subject.THREE.without(Subject.ME);
+    Subject subject = new Subject(new Recovered(own, 1, 1, others, 1, List.of(), 1, false), false);
+
+    advance(subject, Duration.ofSeconds(1), false);
+
+    assertThat(subject.take(B, Message.Resign.class))
+        .as("the messages of the removed leader")
+        .hasSizeGreaterThan(1)
+        .containsOnly(new Message.Resign(own, 0));
+  }
+
   @Test
   void leaderRestartedWithoutStateResignsUntilAnotherCampaigns() {
     Ballot own = new Ballot(1, Subject.ME);

@@ -556,6 +556,14 @@ class ProtocolBugsTest extends MutantSuite {
             .caughtBy(
                 "LawsTest.leaderHasNoLeaseUntilBarrierIsChosen",
                 "assertThat(lease == null ? 0 : lease.readySlot()).isEqualTo(3)"),
+        mutant("resigns only once after completing its own removal")
+            .patch(
+                "engine/paxos/Follower.java",
+                "&& !participant.isEligible()",
+                "&& !participant.isEligible()"
+                    + " && participant.configurations.current().contains(participant.self)")
+            .caughtBy(
+                "FollowerTest.removedLeaderKeepsResigning", "the messages of the removed leader"),
         mutant("announces resignation of a ballot that is not durable")
             .patch(
                 "engine/paxos/Participant.java",
