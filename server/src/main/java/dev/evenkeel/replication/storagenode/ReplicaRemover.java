@@ -70,12 +70,16 @@ final class ReplicaRemover {
     }
   }
 
-  /// Whether the partition map shows the group without this node. The map may be wrong, so this
-  /// only triggers a probe.
+  /// Whether the partition map suggests that this node has left. The map may be wrong, so this only
+  /// triggers a probe.
   private boolean isLeftOut(StorageReplica replica) {
     @Nullable Route route = node.routes().peek(replica.group());
-    return route != null
-        && route.configuration().generation() > replica.configuration().generation()
+    if (route == null) {
+      // Nobody publishes the route of a split group again after a restart. A storage replica then
+      // campaigns and is notified, but a log replica would wait forever.
+      return !replica.configuration().isStorage(context.self());
+    }
+    return route.configuration().generation() > replica.configuration().generation()
         && !route.configuration().contains(context.self());
   }
 

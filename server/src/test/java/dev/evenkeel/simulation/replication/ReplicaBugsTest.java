@@ -413,6 +413,13 @@ class ReplicaBugsTest extends MutantSuite {
                 ".forEach(other -> requestRemoval(replica, other));",
                 ".forEach(_ -> {});")
             .caughtBy("ZoneLossTest.replacedMemberDeletesItsReplica", "group.calls.await(() -> {"),
+        mutant("never deletes a stand-in that missed a split")
+            .patch(
+                "replication/storagenode/ReplicaRemover.java",
+                "return !replica.configuration().isStorage(context.self());",
+                "return false;")
+            .caughtBy(
+                "StandInTest.standInThatMissesItsRemovalAndASplitIsStillDeleted", "the stand-in"),
         mutant("never deletes a replica that missed its removal")
             .patch(
                 "replication/storagenode/ReplicaRemover.java",

@@ -205,6 +205,41 @@ class StandInTest {
     assertComplete();
   }
 
+  /// The restart erases the route of the split partition, which showed that the stand-in has left.
+  @Test
+  void standInThatMissesItsRemovalAndASplitIsStillDeleted() {
+    start(_ -> {});
+    long group = Long.parseLong(partition().partition());
+    // The stream's records keep the partition after its split.
+    calls.ok(
+        "UpdateTable",
+        "{'TableName':'tab',"
+            + "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}}");
+    calls.awaitActive("tab");
+    follower.stop();
+    awaitStandIn();
+    write(5, 10);
+    calls.sleep(SECOND);
+    Set<String> members = members();
+    ZonedNode standIn =
+        calls.region.nodes().stream()
+            .filter(node -> members.contains(node.number() + " log"))
+            .findFirst()
+            .orElseThrow();
+    standIn.stop();
+    follower.resume(false);
+    calls.await("the member is back", () -> follower.serves());
+    calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
+    calls.untilOk("SplitPartition", "{'TableName':'tab','At':'80'}", _ -> true);
+    calls.sleep(5 * SECOND);
+
+    calls.region.nodes().stream().filter(node -> node != standIn).forEach(ZonedNode::stop);
+    calls.region.nodes().forEach(node -> node.resume(false));
+    calls.sleep(70 * SECOND);
+
+    assertThat(requireNonNull(standIn.storage()).replica(group)).as("the stand-in").isNull();
+  }
+
   @Test
   void electionIsNotReportedAsLostData() {
     start(region -> region.storage(StorageOptions.DEFAULT));
