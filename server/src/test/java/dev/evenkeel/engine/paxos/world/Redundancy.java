@@ -3,6 +3,8 @@ package dev.evenkeel.engine.paxos.world;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Value;
+import java.util.Arrays;
+import java.util.Objects;
 
 /// Decides which losses a group must be able to survive. The only guarantee is that losing one disk
 /// out of three loses no data.
@@ -86,12 +88,24 @@ final class Redundancy {
     return false;
   }
 
+  /// Whether an open entry would make the node a member. The next leader may complete it, so a real
+  /// node deletes a replica only when a leader without an open change agrees.
+  private static boolean isProposed(World world, GroupInvariants group, long node) {
+    return Arrays.stream(world.machines)
+        .map(machine -> machine.disk.groups.get(group.number()))
+        .filter(Objects::nonNull)
+        .flatMap(disk -> disk.written.entries.tailMap(group.last(), false).values().stream())
+        .anyMatch(
+            entry -> entry.value() instanceof Value.Reconfigure(var next) && next.contains(node));
+  }
+
   /// Whether a removed member's log is no longer needed, because a quorum of the new configuration
   /// has all entries up to the removal.
   static boolean mayWipe(World world, GroupInvariants group, long node) {
     Configuration newest = group.newest();
     return !newest.contains(node)
         && !isJoining(world, group.number(), node)
+        && !isProposed(world, group, node)
         && newest.isQuorum(each -> {
           Member member = newest.member(each);
           return member != null && isIntact(world, group, member);
