@@ -5,6 +5,7 @@ import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Value;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Decides which losses a group must be able to survive. The only guarantee is that losing one disk
 /// out of three loses no data.
@@ -13,10 +14,12 @@ final class Redundancy {
 
   /// Whether the group can currently survive the permanent loss of the node's disk.
   static boolean mayLose(World world, GroupInvariants group, long node) {
+    if (openChanges(world, group).findAny().isPresent()) {
+      return false;
+    }
     for (Machine machine : world.machines) {
-      NodeDisk.Group disk = machine.disk.groups.get(group.number());
       Host host = machine.host(group.number());
-      if ((disk != null && hasOpenChange(disk, group)) || (host != null && mayHaveChange(host))) {
+      if (host != null && mayHaveChange(host)) {
         return false;
       }
     }
@@ -46,9 +49,14 @@ final class Redundancy {
     return member.kind() == Member.Kind.STORAGE && disk.store.durable().applied() < base;
   }
 
-  private static boolean hasOpenChange(NodeDisk.Group disk, GroupInvariants group) {
-    return disk.written.entries.tailMap(group.last(), false).values().stream()
-        .anyMatch(entry -> entry.value() instanceof Value.Reconfigure);
+  /// Returns the configurations that a node has accepted, but that are not chosen yet.
+  private static Stream<Configuration> openChanges(World world, GroupInvariants group) {
+    return Arrays.stream(world.machines)
+        .map(machine -> machine.disk.groups.get(group.number()))
+        .filter(Objects::nonNull)
+        .flatMap(disk -> disk.written.entries.tailMap(group.last(), false).values().stream())
+        .map(entry -> entry.value() instanceof Value.Reconfigure(var next) ? next : null)
+        .filter(Objects::nonNull);
   }
 
   /// Whether a leader may be holding a configuration change until earlier slots are chosen. Such a
@@ -91,12 +99,7 @@ final class Redundancy {
   /// Whether an open entry would make the node a member. The next leader may complete it, so a real
   /// node deletes a replica only when a leader without an open change agrees.
   private static boolean isProposed(World world, GroupInvariants group, long node) {
-    return Arrays.stream(world.machines)
-        .map(machine -> machine.disk.groups.get(group.number()))
-        .filter(Objects::nonNull)
-        .flatMap(disk -> disk.written.entries.tailMap(group.last(), false).values().stream())
-        .anyMatch(
-            entry -> entry.value() instanceof Value.Reconfigure(var next) && next.contains(node));
+    return openChanges(world, group).anyMatch(next -> next.contains(node));
   }
 
   /// Whether a removed member's log is no longer needed, because a quorum of the new configuration
