@@ -34,6 +34,9 @@ class FullClusterTest {
   private static final int DISK_MEGABYTES = 660;
   private static final int ITEM_BYTES = 380_000;
 
+  /// A compaction can take a disk into its reserve for several seconds before the disk is full.
+  private static final int FULL_AFTER_SECONDS = 20;
+
   @TempDir private Path directory;
   private final Lifecycle lifecycle = new Lifecycle();
   private final List<SmallDisk> disks = new ArrayList<>();
@@ -108,7 +111,7 @@ class FullClusterTest {
   /// Writes until the writes stay rejected, and returns the number of items.
   private int fill(String table) throws Exception {
     int items = 0;
-    for (int rejections = 0; rejections < 5; ) {
+    for (int rejections = 0; rejections < FULL_AFTER_SECONDS; ) {
       if (tryPut(table, items)) {
         items++;
         rejections = 0;
