@@ -4,7 +4,6 @@ import dev.evenkeel.guarantees.Change;
 import dev.evenkeel.guarantees.ChangeLog;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
-import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
@@ -157,8 +156,6 @@ final class CheckedTable {
 
   /// Returns the part of the time since `from` whose records the stream still has.
   Period retained(long from) {
-    // The last readings of restarting nodes keep the cluster's clock in the previous day for a
-    // moment.
-    return all.since(Math.max(from, all.dayBegan + 5 * RegionClock.TOLERANCE));
+    return all.since(Math.max(from, all.dayShownSince(cluster)));
   }
 }

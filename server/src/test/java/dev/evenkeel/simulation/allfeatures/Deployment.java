@@ -8,6 +8,7 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.control.Calls;
@@ -52,7 +53,10 @@ final class Deployment {
   boolean hasUnreliableClocks;
 
   /// When the clocks last advanced by a day.
-  long dayBegan;
+  private long dayBegan;
+
+  /// When a majority of each region's nodes has been paused, by the region's name.
+  private final Map<String, List<Period>> pausedMajorities = new TreeMap<>();
 
   /// The number of the latest [#unique] name.
   int names;
@@ -212,6 +216,24 @@ final class Deployment {
     advancedMicros += micros;
     dayBegan = now();
     clusters.forEach(cluster -> cluster.setClock(advancedMicros));
+  }
+
+  void notePausedMajority(Cluster cluster, long nanos) {
+    pausedMajorities
+        .computeIfAbsent(cluster.name(), _ -> new ArrayList<>())
+        .add(new Period(now(), now() + nanos / 1_000));
+  }
+
+  /// Returns the time from which a cluster's clock shows the current day. The last readings of
+  /// restarting or paused nodes keep it in the previous day until they report again.
+  long dayShownSince(Cluster cluster) {
+    long since = dayBegan + 5 * RegionClock.TOLERANCE;
+    for (Period pause : pausedMajorities.getOrDefault(cluster.name(), List.of())) {
+      if (pause.from() <= since) {
+        since = Math.max(since, pause.to() + RegionClock.TOLERANCE);
+      }
+    }
+    return since;
   }
 
   Runnable cutLink(Cluster cluster) {

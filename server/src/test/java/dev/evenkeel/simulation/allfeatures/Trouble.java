@@ -85,11 +85,7 @@ public enum Trouble {
             cluster.region.nodes().forEach(each -> crash(each, random));
           });
       case PAUSE -> once(() -> pause(node, random));
-      case PAUSED_MAJORITY ->
-          once(() ->
-              running(cluster)
-                  .filter(each -> !each.equals(node.machine()))
-                  .forEach(each -> each.pause(6 * SECOND)));
+      case PAUSED_MAJORITY -> once(() -> pauseAllBut(node, cluster));
       case SLOW_READS ->
           toggle(on -> running(cluster).forEach(each -> each.delayReads(on ? 100 * MILLI : 0)));
       case READ_ERRORS ->
@@ -118,6 +114,14 @@ public enum Trouble {
     }
     wires.forEach(wire -> wire.delay(nanos, nanos + 1));
     return () -> wires.forEach(Wire::heal);
+  }
+
+  private static void pauseAllBut(ZonedNode node, Cluster cluster) {
+    long nanos = 6 * SECOND;
+    cluster.deployment.notePausedMajority(cluster, nanos);
+    running(cluster)
+        .filter(each -> !each.equals(node.machine()))
+        .forEach(each -> each.pause(nanos));
   }
 
   private static Stream<? extends SimulatedNode<?>> running(Cluster cluster) {
