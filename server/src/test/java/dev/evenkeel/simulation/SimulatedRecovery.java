@@ -2,7 +2,6 @@ package dev.evenkeel.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.control.recovery.FencedArchive;
 import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.control.recovery.Remains;
 import dev.evenkeel.control.recovery.Reports;
@@ -14,6 +13,7 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.service.archive.FencedArchive;
 import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.ByteArrayInputStream;

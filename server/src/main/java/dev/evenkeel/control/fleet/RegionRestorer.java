@@ -189,7 +189,7 @@ public final class RegionRestorer {
       if (!other.id().equals(source.id())) {
         try (LostRegion lost = archive.open(other)) {
           SystemTableSnapshot state = lost.newest();
-          latest = cluster(state).replaces(cluster(latest)) ? state : latest;
+          latest = archive.succeeds(cluster(state), cluster(latest)) ? state : latest;
         } catch (IOException | ApiException _) {
           warnings.add(
               "region " + other.id() + " cannot be read, so repeat any revocations made there");

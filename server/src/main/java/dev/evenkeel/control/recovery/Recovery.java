@@ -22,6 +22,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.service.archive.ArchiveReaders;
 import dev.evenkeel.service.archive.ArchivedCopies;
+import dev.evenkeel.service.archive.FencedArchive;
 import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.service.globaltable.peer.Fences;
 import java.io.IOException;

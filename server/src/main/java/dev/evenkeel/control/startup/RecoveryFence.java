@@ -1,12 +1,12 @@
 package dev.evenkeel.control.startup;
 
-import dev.evenkeel.control.recovery.FencedArchive;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.service.archive.FencedArchive;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

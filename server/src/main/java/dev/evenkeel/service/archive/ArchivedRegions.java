@@ -3,6 +3,7 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,6 +51,14 @@ public final class ArchivedRegions {
   /// Whether a backup had objects, and has none now.
   public boolean isGone(Backup backup) throws IOException {
     return backup.chunks() > 0 && objects.list(RegionArchive.backupDirectory(backup), "").isEmpty();
+  }
+
+  /// Whether one cluster has continued in place of another. An undone recovery leaves a timeline
+  /// behind, so the number of recoveries alone does not show that.
+  public boolean succeeds(ClusterId candidate, ClusterId other) throws IOException {
+    return candidate.region().equals(other.region())
+        && !FencedArchive.isGivenUp(objects, candidate)
+        && (candidate.replaces(other) || FencedArchive.isGivenUp(objects, other));
   }
 
   public LostRegion open(Found region) throws IOException {

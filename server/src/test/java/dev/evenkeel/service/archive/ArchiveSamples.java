@@ -2,7 +2,6 @@ package dev.evenkeel.service.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.control.recovery.FencedArchive;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.rpc.ClusterId;

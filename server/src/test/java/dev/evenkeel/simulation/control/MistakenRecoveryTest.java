@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedRecovery;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// An operator recovers nodes that were only cut off. Every acknowledged write must still be
 /// somewhere, and the nodes must say so.
@@ -80,6 +83,40 @@ class MistakenRecoveryTest {
     winner.guards().unblock();
     winner.resume(false);
     assertThat(put(winner)).isEqualTo("{}");
+  }
+
+  /// The archive keeps the timeline of the recovered cluster, with the users that it had.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restoreHasTheUsersOfTheClusterThatContinued(boolean isFromUndone) {
+    run.archive.isUnreachable = false;
+    calls.ok("iam:CreateUser", "Action=&UserName=alice");
+    calls.sleep(5 * Calls.SECOND);
+    calls.region.nodes().forEach(ZonedNode::stop);
+    ClusterId original = ClusterId.parse(run.node(1).savedCluster().id());
+    SimulatedRecovery recovery = new SimulatedRecovery(calls, List.of(run.node(1)));
+    recovery.confirm(run.archive);
+    recovery.startSurvivors();
+    calls.sleep(10 * Calls.SECOND);
+    String undone = timeline();
+    run.node(1).stop();
+    recovery.undo(original);
+    calls.ok("iam:DeleteUser", "Action=&UserName=alice");
+    calls.ok("iam:CreateUser", "Action=&UserName=bob");
+    calls.sleep(10 * Calls.SECOND);
+    assertThat(timeline()).isNotEqualTo(undone);
+    Calls restored = new Calls(Calls.start(2, 3, 1, it -> it.archiveAll(run.archive)).region);
+
+    restored.ok("RestoreRegion", "{'Region':'%s'}".formatted(isFromUndone ? undone : timeline()));
+
+    assertThat(restored.ok("iam:ListUsers", "Action=").body())
+        .as("the restored users")
+        .contains("bob")
+        .doesNotContain("alice");
+  }
+
+  private String timeline() {
+    return Calls.member(calls.ok("DescribeArchive", "{}"), "timeline");
   }
 
   private void restart(ZonedNode node) {

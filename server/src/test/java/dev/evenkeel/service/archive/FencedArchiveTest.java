@@ -1,4 +1,4 @@
-package dev.evenkeel.control.recovery;
+package dev.evenkeel.service.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which clusters may change the archive after a recovery.
@@ -41,6 +42,23 @@ class FencedArchiveTest {
         .hasMessageContaining("has replaced");
     assertThat(objects.get("backups/1/0")).containsExactly(1);
     assertThat(stopped).containsOnly(cluster);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ",abr1p01,false",
+    "ab,abr1p01,true",
+    "abr1p02,abr1p01,true",
+    "abr1p01,abr1p01,false",
+    "abr2p02,abr1p01,false",
+    "abr1p01,ab,false"
+  })
+  void fenceShowsWhichRecoveriesWereGivenUp(String fence, String cluster, boolean isGivenUp)
+      throws IOException {
+    if (fence != null) {
+      FencedArchive.fence(objects, ClusterId.parse(fence));
+    }
+    assertThat(FencedArchive.isGivenUp(objects, ClusterId.parse(cluster))).isEqualTo(isGivenUp);
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.evenkeel.control.recovery;
+package dev.evenkeel.service.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,7 +7,6 @@ import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.StoreFullException;
-import dev.evenkeel.service.archive.ArchivedCopies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +60,7 @@ public final class FencedArchive implements ObjectStore {
   }
 
   /// Fails if the cluster of another plan has already run.
-  static void requireNoRival(ObjectStore objects, ClusterId planned) throws IOException {
+  public static void requireNoRival(ObjectStore objects, ClusterId planned) throws IOException {
     ClusterId current = current(objects, planned);
     if (excludes(current, planned) && ArchivedCopies.isClaimed(objects, current.plan())) {
       throw new IOException(
@@ -74,6 +73,16 @@ public final class FencedArchive implements ObjectStore {
   /// Whether the archive shows that a recovery has replaced the cluster.
   public static boolean excludes(ObjectStore objects, ClusterId own) throws IOException {
     return excludes(current(objects, own), own);
+  }
+
+  /// Whether the operator has given up the recovery that formed a cluster, and has continued with
+  /// an earlier or a rival cluster.
+  static boolean isGivenUp(ObjectStore objects, ClusterId cluster) throws IOException {
+    if (cluster.recoveries() == 0 || objects.get(name(cluster)) == null) {
+      return false;
+    }
+    ClusterId current = current(objects, cluster);
+    return cluster.replaces(current) || cluster.rivals(current);
   }
 
   private static boolean excludes(ClusterId current, ClusterId own) {
