@@ -9,6 +9,7 @@ import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.DirectoryStart;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.directory.Quarantine;
+import dev.evenkeel.node.directory.RecoveryFiles;
 import dev.evenkeel.node.directory.RosterFile;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.file.DirectoryTrees;
@@ -68,8 +69,12 @@ final class Unblocking {
       throw needsSettings();
     }
     List<Step> steps = new ArrayList<>();
-    for (Obstacle obstacle : new DirectoryStart(directory, settings).decide().obstacles()) {
+    List<Obstacle> obstacles = new DirectoryStart(directory, settings).decide().obstacles();
+    for (Obstacle obstacle : obstacles) {
       steps.add(check(obstacle.kind(), () -> delete(home.resolve(obstacle.file()))));
+    }
+    if (obstacles.stream().noneMatch(each -> each.kind() == Obstacle.Kind.REPLACED) && isFenced()) {
+      steps.add(check(Obstacle.Kind.REPLACED, () -> {}));
     }
     Path restore = home.resolve(PendingRestore.NAME);
     if (Files.exists(restore)) {
@@ -146,6 +151,19 @@ final class Unblocking {
     }
     throw new IOException(
         "the archive shows that a survivor has confirmed a plan; confirm it here too");
+  }
+
+  /// A node that has not run since a recovery has no record of it, but would find it in the archive
+  /// and stop.
+  private boolean isFenced() {
+    try {
+      return settings.member() != null
+          && new RecoveryFiles(directory).confirmed() == null
+          && findFence() != null;
+    } catch (IOException _) {
+      // An unavailable archive does not keep the node from starting.
+      return false;
+    }
   }
 
   /// Returns the change that gives the archive back to this node's cluster, or null if no recovery

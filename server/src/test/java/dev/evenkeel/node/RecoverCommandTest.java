@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
+import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.platform.file.DirectoryTrees;
+import dev.evenkeel.platform.runtime.FileObjectStore;
 import dev.evenkeel.platform.runtime.ReservedPort;
+import dev.evenkeel.service.archive.FencedArchive;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
@@ -161,6 +165,27 @@ class RecoverCommandTest {
     }
   }
 
+  @Test
+  void unblocksANodeThatHasNotRunSinceTheRecovery() throws Exception {
+    String archive = "archive=file:" + files;
+    String[] settings = with(settings(), archive);
+    try (KeyedNode node = new KeyedNode(data, settings)) {
+      node.root().call("CreateTable", TABLE).ok();
+    }
+    ClusterId original = ClusterId.parse(DataDirectory.readCluster(data).id());
+    FencedArchive.fence(new FileObjectStore(files, Long.MAX_VALUE), original.recoveredBy("01"));
+
+    assertThat(run(self, "unblock", "--" + archive))
+        .contains("WITHOUT the writes", "Nothing was changed");
+    assertThat(run(self, "unblock", "--" + archive, "--yes")).contains("is unblocked");
+    try (KeyedNode node = new KeyedNode(data, settings)) {
+      node.root().call("DescribeTable", "{'TableName':'things'}").ok();
+    }
+
+    recover("--" + archive);
+    assertThat(run(self, "unblock", "--" + archive)).as("a survivor").contains("Nothing blocks");
+  }
+
   /// Acts like a proxy whose node is down.
   private static void closeConnections(ServerSocket port) {
     try {
@@ -192,21 +217,21 @@ class RecoverCommandTest {
   }
 
   /// Confirms the plan, and returns it.
-  private String recover() {
-    String plan = run(self, "recover").strip();
-    assertThat(run(self, "recover", "--confirm", plan.substring(plan.lastIndexOf(' ') + 1)))
-        .as(plan)
-        .startsWith("Confirmed");
+  private String recover(String... options) {
+    String[] command = with(new String[] {"recover"}, options);
+    String plan = run(self, command).strip();
+    String id = plan.substring(plan.lastIndexOf(' ') + 1);
+    assertThat(run(self, with(command, "--confirm", id))).as(plan).startsWith("Confirmed");
     return plan;
   }
 
   private String run(String nodes, String... command) {
     var _ =
-        shell.run(
-            Stream.concat(
-                    Stream.of(command),
-                    Stream.of("--data-dir", data.toString(), "--node", "1", "--nodes", nodes))
-                .toArray(String[]::new));
+        shell.run(with(command, "--data-dir", data.toString(), "--node", "1", "--nodes", nodes));
     return shell.out() + shell.err();
+  }
+
+  private static String[] with(String[] words, String... more) {
+    return Stream.concat(Stream.of(words), Stream.of(more)).toArray(String[]::new);
   }
 }

@@ -112,7 +112,8 @@ public record RecoveryFiles(DataDirectory directory) {
     DataDirectory.write(path(STAGED), CONFIRMED, cluster.toString());
   }
 
-  private @Nullable ClusterId confirmed() throws IOException {
+  /// Returns the cluster that the node joins at its next start, or null if no plan is confirmed.
+  public @Nullable ClusterId confirmed() throws IOException {
     Path file = path(STAGED).resolve(CONFIRMED);
     return Files.exists(file) ? ClusterId.parse(DataDirectory.read(file)) : null;
   }
