@@ -19,6 +19,7 @@ import dev.evenkeel.service.archive.ArchiveContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -128,6 +129,10 @@ public final class BackupPositioner {
     }
     long now = context.time().wallMillis();
     long delay = Math.abs(now - backup.createdMillis());
+    if (delay > PRECISION.toMillis() && areFixed(backup, taken.values())) {
+      // This node was delayed, and another leader has fixed them. CreateBackup may have responded.
+      return;
+    }
     // After this limit, no CreateBackup request is waiting any longer.
     Duration limit = positions.isAwaited() ? BackupPositions.TIMEOUT.multipliedBy(2) : PRECISION;
     if (delay > limit.toMillis()) {
@@ -141,6 +146,11 @@ public final class BackupPositioner {
       backups.change(backup.id(), latest -> latest.createdAt(now));
     }
     backups.positions().change(backup.id(), latest -> latest.plus(List.copyOf(taken.values())));
+  }
+
+  private boolean areFixed(Backup backup, Collection<Position> taken) {
+    PartitionSet fixed = backups.positions().of(backup.id()).fixed(backup);
+    return taken.stream().allMatch(each -> fixed.overlaps(each.partition()));
   }
 
   /// Has all replicas take a snapshot at a new digest entry. If the log cannot take one, only the

@@ -278,6 +278,10 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "BackupPositionTest.waitingBackupHasNoLaterWrite",
                 "assertThat(calls.scan(\"copy\")).isEqualTo(before)"),
+        mutant("a former leader changes a backup")
+            .patch(
+                "service/backup/BackupPositioner.java", "areFixed(backup, taken.values())", "false")
+            .caughtBy("BackupPositionTest.formerLeaderDoesNotChangeTheBackup", "after the pause"),
         mutant("the latest state is a cached time")
             .patch(
                 "frontend/api/backup/RestorableTimes.java",

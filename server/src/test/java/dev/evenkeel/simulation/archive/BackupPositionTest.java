@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
 import dev.evenkeel.simulation.ClientResponse;
@@ -111,6 +112,34 @@ class BackupPositionTest {
     put("after");
 
     assertHasEarlierItems();
+  }
+
+  /// The leader pauses before it stores a position, and its successor takes another.
+  @ParameterizedTest
+  @ValueSource(ints = {4, 12})
+  void formerLeaderDoesNotChangeTheBackup(int pauseSeconds) {
+    start(false, 1);
+    long group =
+        Long.parseLong(Calls.member(calls.ok("ListPartitions", Calls.named("tab")), "partition"));
+    ZonedNode leader = Objects.requireNonNull(region.leader(group));
+    StorageReplica replica =
+        Objects.requireNonNull(Objects.requireNonNull(leader.storage()).replica(group));
+    long slot = replica.state().appliedSlot();
+    ClientResponse[] created = new ClientResponse[1];
+    calls.send(router, "CreateBackup", CREATE, response -> created[0] = response);
+    calls.await("the leader takes a position", () -> replica.state().appliedSlot() > slot);
+    leader.machine().pause(pauseSeconds * SECOND);
+    calls.await("CreateBackup responds", () -> created[0] != null);
+    arn = Calls.member(created[0], "BackupArn");
+    put("after");
+    calls.sleep((pauseSeconds + 2) * SECOND);
+
+    assertThat(creationTime(awaitEnd())).as("after the pause").isEqualTo(creationTime(created[0]));
+    assertHasEarlierItems();
+  }
+
+  private static String creationTime(ClientResponse response) {
+    return response.body().replaceAll(".*\"BackupCreationDateTime\":([^,}]+).*", "$1");
   }
 
   @Test
