@@ -73,9 +73,6 @@ final class Unblocking {
     for (Obstacle obstacle : obstacles) {
       steps.add(check(obstacle.kind(), () -> delete(home.resolve(obstacle.file()))));
     }
-    if (obstacles.stream().noneMatch(each -> each.kind() == Obstacle.Kind.REPLACED) && isFenced()) {
-      steps.add(check(Obstacle.Kind.REPLACED, () -> {}));
-    }
     Path restore = home.resolve(PendingRestore.NAME);
     if (Files.exists(restore)) {
       steps.add(
@@ -84,6 +81,10 @@ final class Unblocking {
               () -> delete(restore)));
     }
     steps.addAll(checkZones());
+    if (obstacles.stream().noneMatch(each -> each.kind() == Obstacle.Kind.REPLACED)
+        && isFenced(steps.isEmpty())) {
+      steps.add(check(Obstacle.Kind.REPLACED, () -> {}));
+    }
     return steps;
   }
 
@@ -155,13 +156,21 @@ final class Unblocking {
 
   /// A node that has not run since a recovery has no record of it, but would find it in the archive
   /// and stop.
-  private boolean isFenced() {
+  ///
+  /// @param isOnlyCause whether nothing else blocks the node. An unavailable archive must not keep
+  ///   the operator from removing other obstacles.
+  private boolean isFenced(boolean isOnlyCause) throws IOException {
     try {
       return settings.member() != null
           && new RecoveryFiles(directory).confirmed() == null
           && findFence() != null;
-    } catch (IOException _) {
-      // An unavailable archive does not keep the node from starting.
+    } catch (IOException e) {
+      if (isOnlyCause) {
+        throw new IOException(
+            "nothing in the directory blocks this node, but the archive cannot be checked for a recovery: "
+                + e.getMessage(),
+            e);
+      }
       return false;
     }
   }

@@ -9,6 +9,7 @@ import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.FileObjectStore;
 import dev.evenkeel.platform.runtime.ReservedPort;
@@ -184,6 +185,20 @@ class RecoverCommandTest {
 
     recover("--" + archive);
     assertThat(run(self, "unblock", "--" + archive)).as("a survivor").contains("Nothing blocks");
+  }
+
+  @Test
+  void anUnavailableArchiveLeavesOnlyTheCheckForARecoveryOpen() throws Exception {
+    start().close();
+    Path fence = files.resolve("recoveries/" + DataDirectory.readCluster(data).id());
+    Files.createDirectories(fence.resolve("unreadable"));
+    String archive = "--archive=file:" + files;
+    Path restore = Files.writeString(data.resolve(PendingRestore.NAME), "");
+
+    assertThat(run(self, "unblock", archive, "--yes")).contains("is unblocked");
+    assertThat(restore).doesNotExist();
+    assertThat(run(self, "unblock", archive, "--yes"))
+        .contains("the archive cannot be checked for a recovery");
   }
 
   /// Acts like a proxy whose node is down.

@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -180,7 +181,8 @@ public final class RegionRestorer {
         : "";
   }
 
-  /// Returns the latest state of the source's cluster. Each recovery has begun another timeline.
+  /// Returns the latest state of the source's cluster. Each recovery has begun another timeline,
+  /// which stays in the archive if the recovery is undone.
   private SystemTableSnapshot afterRecoveries(
       ArchivedRegions.Found source, SystemTableSnapshot newest, List<String> warnings)
       throws IOException {
@@ -189,7 +191,20 @@ public final class RegionRestorer {
       if (!other.id().equals(source.id())) {
         try (LostRegion lost = archive.open(other)) {
           SystemTableSnapshot state = lost.newest();
-          latest = archive.succeeds(cluster(state), cluster(latest)) ? state : latest;
+          ClusterId cluster = cluster(state);
+          if (!cluster.region().equals(cluster(newest).region())) {
+            continue;
+          }
+          Predicate<ClusterId> isGivenUp = archive.givenUp(cluster.region());
+          if (isGivenUp.test(cluster)) {
+            // A replica of the bucket may have received the timeline before its fence.
+            warnings.add(
+                "region "
+                    + other.id()
+                    + " is from an undone recovery, so repeat any revocations made there");
+          } else if (cluster.replaces(cluster(latest)) || isGivenUp.test(cluster(latest))) {
+            latest = state;
+          }
         } catch (IOException | ApiException _) {
           warnings.add(
               "region " + other.id() + " cannot be read, so repeat any revocations made there");

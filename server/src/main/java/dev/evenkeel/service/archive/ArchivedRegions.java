@@ -8,6 +8,7 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Lists the regions in an archive and opens them.
 public final class ArchivedRegions {
@@ -53,12 +54,9 @@ public final class ArchivedRegions {
     return backup.chunks() > 0 && objects.list(RegionArchive.backupDirectory(backup), "").isEmpty();
   }
 
-  /// Whether one cluster has continued in place of another. An undone recovery leaves a timeline
-  /// behind, so the number of recoveries alone does not show that.
-  public boolean succeeds(ClusterId candidate, ClusterId other) throws IOException {
-    return candidate.region().equals(other.region())
-        && !FencedArchive.isGivenUp(objects, candidate)
-        && (candidate.replaces(other) || FencedArchive.isGivenUp(objects, other));
+  /// See [FencedArchive#givenUp].
+  public Predicate<ClusterId> givenUp(String region) throws IOException {
+    return FencedArchive.givenUp(objects, region);
   }
 
   public LostRegion open(Found region) throws IOException {

@@ -10,6 +10,8 @@ import dev.evenkeel.platform.environment.StoreFullException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +45,7 @@ public final class FencedArchive implements ObjectStore {
 
   /// Records that a cluster replaces all others of its region.
   public static void fence(ObjectStore objects, ClusterId cluster) throws IOException {
-    objects.put(name(cluster), cluster.toString().getBytes(UTF_8));
+    objects.put(PREFIX + cluster.region(), cluster.toString().getBytes(UTF_8));
   }
 
   /// Fails, and names the way out, if a recovery could not read the fence.
@@ -75,14 +77,11 @@ public final class FencedArchive implements ObjectStore {
     return excludes(current(objects, own), own);
   }
 
-  /// Whether the operator has given up the recovery that formed a cluster, and has continued with
-  /// an earlier or a rival cluster.
-  static boolean isGivenUp(ObjectStore objects, ClusterId cluster) throws IOException {
-    if (cluster.recoveries() == 0 || objects.get(name(cluster)) == null) {
-      return false;
-    }
-    ClusterId current = current(objects, cluster);
-    return cluster.replaces(current) || cluster.rivals(current);
+  /// Returns a test for the clusters of a region whose recovery the operator has given up, to
+  /// continue with an earlier or a rival cluster.
+  static Predicate<ClusterId> givenUp(ObjectStore objects, String region) throws IOException {
+    @Nullable ClusterId current = recorded(objects, region);
+    return cluster -> current != null && (cluster.replaces(current) || cluster.rivals(current));
   }
 
   private static boolean excludes(ClusterId current, ClusterId own) {
@@ -90,12 +89,14 @@ public final class FencedArchive implements ObjectStore {
   }
 
   private static ClusterId current(ObjectStore objects, ClusterId own) throws IOException {
-    byte @Nullable [] stored = objects.get(name(own));
-    return ClusterId.parse(stored == null ? own.region() : new String(stored, UTF_8));
+    return Objects.requireNonNullElse(
+        recorded(objects, own.region()), ClusterId.parse(own.region()));
   }
 
-  private static String name(ClusterId cluster) {
-    return PREFIX + cluster.region();
+  private static @Nullable ClusterId recorded(ObjectStore objects, String region)
+      throws IOException {
+    byte @Nullable [] stored = objects.get(PREFIX + region);
+    return stored == null ? null : ClusterId.parse(new String(stored, UTF_8));
   }
 
   /// Checks the fence when a process starts. Blocks, and does not fail.

@@ -58,7 +58,8 @@ class FencedArchiveTest {
     if (fence != null) {
       FencedArchive.fence(objects, ClusterId.parse(fence));
     }
-    assertThat(FencedArchive.isGivenUp(objects, ClusterId.parse(cluster))).isEqualTo(isGivenUp);
+    assertThat(FencedArchive.givenUp(objects, "ab").test(ClusterId.parse(cluster)))
+        .isEqualTo(isGivenUp);
   }
 
   @Test

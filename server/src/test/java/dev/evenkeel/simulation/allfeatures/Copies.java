@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.allfeatures;
 
+import static dev.evenkeel.simulation.control.Calls.time;
+
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.guarantees.Guarantee;
@@ -14,7 +16,6 @@ import dev.evenkeel.simulation.control.ExportedTables;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -496,12 +497,5 @@ final class Copies {
 
   private Period reported(ClientResponse response, String member) {
     return cluster.clock.when(time(response, member), all.now());
-  }
-
-  /// Returns a timestamp in µs.
-  private static long time(ClientResponse response, String member) {
-    return new BigDecimal(response.body().replaceAll(".*\"" + member + "\":([^,}]+).*", "$1"))
-        .movePointRight(6)
-        .longValue();
   }
 }

@@ -134,12 +134,10 @@ class BackupPositionTest {
     put("after");
     calls.sleep((pauseSeconds + 2) * SECOND);
 
-    assertThat(creationTime(awaitEnd())).as("after the pause").isEqualTo(creationTime(created[0]));
+    assertThat(Calls.time(awaitEnd(), "BackupCreationDateTime"))
+        .as("after the pause")
+        .isEqualTo(Calls.time(created[0], "BackupCreationDateTime"));
     assertHasEarlierItems();
-  }
-
-  private static String creationTime(ClientResponse response) {
-    return response.body().replaceAll(".*\"BackupCreationDateTime\":([^,}]+).*", "$1");
   }
 
   @Test

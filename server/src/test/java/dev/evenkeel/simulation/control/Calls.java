@@ -8,6 +8,7 @@ import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,6 +105,13 @@ public final class Calls {
   /// Returns the first value of [#members], or an empty string if there is none.
   public static String member(ClientResponse response, String name) {
     return members(response, name).stream().findFirst().orElse("");
+  }
+
+  /// Returns a timestamp member, at any depth, in µs.
+  public static long time(ClientResponse response, String name) {
+    return new BigDecimal(response.body().replaceAll(".*\"" + name + "\":([^,}]+).*", "$1"))
+        .movePointRight(6)
+        .longValue();
   }
 
   /// Returns a random process, preferring one that serves requests.

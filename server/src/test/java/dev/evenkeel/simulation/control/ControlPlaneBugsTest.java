@@ -38,8 +38,8 @@ class ControlPlaneBugsTest extends MutantSuite {
         mutant("restores the users of an undone recovery")
             .patch(
                 "service/archive/FencedArchive.java",
-                "return cluster.replaces(current) || cluster.rivals(current);",
-                "return false;")
+                "(cluster.replaces(current) || cluster.rivals(current))",
+                "false")
             .caughtBy(
                 "MistakenRecoveryTest.restoreHasTheUsersOfTheClusterThatContinued",
                 "the restored users"),

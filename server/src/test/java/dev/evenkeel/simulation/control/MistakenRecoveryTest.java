@@ -107,12 +107,18 @@ class MistakenRecoveryTest {
     assertThat(timeline()).isNotEqualTo(undone);
     Calls restored = new Calls(Calls.start(2, 3, 1, it -> it.archiveAll(run.archive)).region);
 
-    restored.ok("RestoreRegion", "{'Region':'%s'}".formatted(isFromUndone ? undone : timeline()));
+    String summary =
+        restored
+            .ok("RestoreRegion", "{'Region':'%s'}".formatted(isFromUndone ? undone : timeline()))
+            .body();
 
     assertThat(restored.ok("iam:ListUsers", "Action=").body())
         .as("the restored users")
         .contains("bob")
         .doesNotContain("alice");
+    assertThat(summary.contains(undone + " is from an undone recovery"))
+        .as(summary)
+        .isEqualTo(!isFromUndone);
   }
 
   private String timeline() {
