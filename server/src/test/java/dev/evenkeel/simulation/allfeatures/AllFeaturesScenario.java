@@ -127,8 +127,9 @@ public final class AllFeaturesScenario {
     for (Cluster cluster : all.clusters) {
       check(cluster);
       cluster.global().awaitTransaction();
-      cluster.housekeeping.checkHistory();
       new Copies(cluster).checkRestorable();
+      // Comes second, because the other check waits until a clock's correction is recorded.
+      cluster.housekeeping.checkHistory();
     }
     all.checkConvergence();
     all.clusters.forEach(cluster -> cluster.tables.values().forEach(CheckedTable::pause));
