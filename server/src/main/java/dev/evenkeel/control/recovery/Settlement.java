@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// so the ledger alone does not decide them. Methods block.
 ///
 /// A transaction commits if the ledger or any log proves that it did. It is cancelled instead if a
-/// group has lost its part and no group has applied another part. An applied part cannot be undone,
+/// group has lost its part and no group can have applied a part. An applied part cannot be undone,
 /// so the plan names the remaining transactions.
 final class Settlement {
   /// Half the time for which the ledger keeps an ended transaction, which allows for clock offsets.
@@ -116,7 +116,7 @@ final class Settlement {
     if (!incomplete.isEmpty()) {
       work.notes()
           .add(
-              "A partial transaction goes unlisted if neither the ledger nor a surviving log has it.");
+              "A partial transaction goes unlisted if neither the ledger nor a surviving log shows its commit.");
     }
   }
 
@@ -139,6 +139,8 @@ final class Settlement {
       for (SalvagedGroup group : successors.getOrDefault(number, List.of())) {
         if (mayMiss(group, transaction, micros)) {
           missing.add(group.group());
+          // The items of a damaged or unfinished replica have no common time, and may include it.
+          isApplied |= !group.remnants().isEmpty();
         } else {
           // A large part is applied in several entries, so some of its locks may remain.
           isApplied |=

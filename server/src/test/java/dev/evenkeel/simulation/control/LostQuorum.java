@@ -10,11 +10,15 @@ import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.paxos.Value;
+import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.replication.partition.Command;
+import dev.evenkeel.replication.replica.Replay;
+import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.SimulatedClock;
 import dev.evenkeel.simulation.SimulatedDisk;
 import dev.evenkeel.simulation.SimulatedRecovery;
+import dev.evenkeel.simulation.SimulatedStore;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -59,6 +63,7 @@ public final class LostQuorum {
 
   private final Map<Integer, BiPredicate<Long, Value>> withheld = new TreeMap<>();
   private int keys;
+  private Set<String> logged = Set.of();
   private List<ZonedNode> lost = List.of();
   private @Nullable SimulatedRecovery recovery;
   private Recovery.@Nullable Plan plan;
@@ -206,6 +211,30 @@ public final class LostQuorum {
     }
   }
 
+  /// Stops a node as if it had received all items of a table's snapshots, but not their ends.
+  void interruptSnapshots(int number, String table) throws IOException {
+    List<Long> groups = groups(table);
+    SimulatedStore store = node(number).machine().store();
+    calls.sleep(Calls.SECOND / 5);
+    try (Batch batch = store.batch()) {
+      for (long group : groups) {
+        byte[] key = StoredKeys.replicaState(group);
+        ReplicaState state = ReplicaState.decode(group, Objects.requireNonNull(store.get(key)));
+        batch.put(
+            key,
+            ReplicaState.based(
+                    state.partition(),
+                    state.appliedSlot(),
+                    Replay.of(store, state).configuration(),
+                    state.promised())
+                .encode());
+      }
+      store.write(batch);
+    }
+    store.flush();
+    node(number).stop();
+  }
+
   /// Enables point-in-time recovery for `right`, and returns the ARN of a backup with one more
   /// item.
   String backUp() {
@@ -307,6 +336,7 @@ public final class LostQuorum {
     archive.isFull = false;
     List<ZonedNode> survivors = IntStream.of(numbers).mapToObj(this::node).toList();
     lost = region.nodes().stream().filter(node -> !survivors.contains(node)).toList();
+    logged = LoggedCommits.on(survivors);
     recovery = new SimulatedRecovery(calls, survivors);
     plan = recovery.confirm(usesArchive ? region.archive() : null);
     recovery.startSurvivors();
@@ -335,6 +365,7 @@ public final class LostQuorum {
       assertThat(found).containsAll(acknowledged.keySet());
       found.stream()
           .filter(key -> left.contains(key) != right.contains(key) && partial.add(key))
+          .filter(logged::contains)
           .filter(_ -> !shown.notes().toString().contains("ledger) start EMPTY"))
           .forEach(key -> assertThat(shown.notes().toString()).contains(key + ","));
     }

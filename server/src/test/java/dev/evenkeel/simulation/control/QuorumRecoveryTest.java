@@ -115,6 +115,30 @@ public class QuorumRecoveryTest {
   }
 
   @Test
+  void transactionInAnUnfinishedSnapshotIsCompleted() throws IOException {
+    LostQuorum run = new LostQuorum(5, 3);
+    run.withhold(1, (_, _) -> false);
+    run.withholdFinishes(1, "right");
+    run.write(1);
+    run.interruptSnapshots(1, "left");
+    assertThat(run.recover(false, 1).rows().toString()).contains("some items");
+    assertThat(run.calls.scan("left")).containsExactly("key-0");
+    assertThat(run.calls.scan("right")).containsExactly("key-0");
+  }
+
+  @Test
+  void planNamesAPartialTransactionInAnUnfinishedSnapshot() throws IOException {
+    LostQuorum run = new LostQuorum(5, 3);
+    run.withholdAll(1, "right");
+    run.write(1);
+    run.interruptSnapshots(1, "left");
+    String notes = run.recover(false, 1).notes().toString();
+    assertThat(run.calls.scan("left")).containsExactly("key-0");
+    assertThat(run.calls.scan("right")).isEmpty();
+    assertThat(notes).contains("key-0,");
+  }
+
+  @Test
   void planLeavesOutTheTransactionsOfCanaries() {
     LostQuorum run = new LostQuorum(5, 3);
     run.calls.stopRegion();
