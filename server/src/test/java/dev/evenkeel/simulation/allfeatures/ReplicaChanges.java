@@ -11,6 +11,7 @@ import dev.evenkeel.simulation.global.Site;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The procedures for one region's replica of the global table. Each ends with a replica in every
 /// region.
@@ -32,10 +33,20 @@ final class ReplicaChanges {
 
   /// Stops the region for a while. The clients of the others continue.
   void failOver() {
+    // The archive may get a gap if all replicas crash during an election.
+    cluster.hadPowerFailure |= hasElection();
     cluster.region.nodes().forEach(ZonedNode::stop);
     all.sleepUpTo(10 * SECOND);
     cluster.calls.startRegion();
     all.sleepUpTo(3 * SECOND);
+  }
+
+  private boolean hasElection() {
+    return cluster.region.nodes().stream()
+        .filter(node -> node.machine().isUp())
+        .flatMap(node -> Stream.ofNullable(node.storage()))
+        .flatMap(node -> node.replicas().stream())
+        .anyMatch(replica -> replica.state().hasItems() && replica.leader() == 0);
   }
 
   void remove() {
