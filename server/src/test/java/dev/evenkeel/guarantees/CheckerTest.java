@@ -123,6 +123,19 @@ class CheckerTest {
   }
 
   @Test
+  void theIndexOfACopyThatIsPutBackMayLagButNotLead() {
+    write(east, "replaced", 1);
+    write(east, "copied", 2);
+    write(east, "after the copy", 5);
+
+    ReplicaView putBack = east.forkPutBack(Map.of("k", "copied"), at(3), 10 * SECOND);
+
+    putBack.checkWritten(Map.of("k", "replaced"));
+    assertBreaks(Guarantee.AUTHENTIC, () -> putBack.checkRead("k", "replaced", at(11)));
+    assertBreaks(Guarantee.AUTHENTIC, () -> putBack.checkWritten(Map.of("k", "after the copy")));
+  }
+
+  @Test
   void regionsMustAgreeOnOneOfTheLastWrites() {
     write(east, "old", 1);
     write(west, "one", 10);

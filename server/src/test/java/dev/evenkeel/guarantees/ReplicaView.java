@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,9 @@ public final class ReplicaView {
   final RegionClock clock;
   private final String name;
   private boolean isLost;
+
+  /// Selects the keys and values from before a copy that was put back, whose indexes may lag.
+  private BiPredicate<String, String> isInherited = (_, _) -> false;
 
   ReplicaView(Dataset dataset, String name, RegionClock clock) {
     this.dataset = dataset;
@@ -48,6 +52,11 @@ public final class ReplicaView {
   /// ended may still complete after the items were read.
   public ReplicaView forkPutBack(Map<String, String> items, Period copied, long now) {
     ReplicaView fork = fork(items, clock);
+    fork.isInherited =
+        isInherited.or((key, value) ->
+            dataset.writes(key).stream()
+                .anyMatch(each ->
+                    value.equals(each.value) && !each.isRejected && each.sent <= copied.to()));
     openTransactions(copied)
         .filter(each -> !each.isRejected && !Objects.equals(each.value, items.get(each.key)))
         .forEach(each -> {
@@ -120,7 +129,11 @@ public final class ReplicaView {
 
   /// Checks items that may be out of date.
   public void checkWritten(Map<String, String> items) {
-    items.forEach(this::put);
+    items.forEach((key, value) -> {
+      if (!isInherited.test(key, value)) {
+        put(key, value);
+      }
+    });
   }
 
   /// Checks a strongly consistent scan.
