@@ -83,6 +83,9 @@ final class RocksTuning implements AutoCloseable {
   /// Writes are paced only when this buffer is full.
   private static final long FILE_BUFFER_BYTES = 256 << 10;
 
+  /// RocksDB raises its default over time, and a node that is rolled back could not read the files.
+  private static final int TABLE_FORMAT_VERSION = 7;
+
   private static final int LOG_FILES = 4;
   private static final long LOG_FILE_BYTES = 4 << 20;
   private static final long MANIFEST_BYTES = 16 << 20;
@@ -162,6 +165,7 @@ final class RocksTuning implements AutoCloseable {
   private BlockBasedTableConfig blocks() {
     BlockBasedTableConfig blocks =
         new BlockBasedTableConfig()
+            .setFormatVersion(TABLE_FORMAT_VERSION)
             .setBlockCache(memory.blocks())
             .setBlockSize(BLOCK_BYTES)
             .setFilterPolicy(filter)
