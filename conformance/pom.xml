@@ -13,6 +13,22 @@
   <name>Evenkeel conformance</name>
   <description>Tests that run the AWS clients against any DynamoDB-compatible endpoint</description>
 
+  <!-- The encryption SDK depends on both modules. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>dynamodb-enhanced</artifactId>
+        <version>${awssdk.enhanced.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>kms</artifactId>
+        <version>${awssdk.kms.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.evenkeel</groupId>

@@ -14,9 +14,8 @@
   <description>A JUnit extension that runs Evenkeel for the tests of other projects</description>
 
   <properties>
-    <!-- Older versions, so that users do not have to upgrade. The conformance module tests the extension with JUnit 6. -->
-    <maven.compiler.release>17</maven.compiler.release>
-    <junit.version>5.14.4</junit.version>
+    <!-- The extension runs on the user's JUnit, which may be 5. The conformance module tests it with JUnit 6. -->
+    <junit.version>5.14.5</junit.version>
   </properties>
 
   <dependencies>

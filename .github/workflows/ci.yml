@@ -27,7 +27,7 @@ jobs:
           cache: maven
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
       - name: Install the programs that tests use
         run: |

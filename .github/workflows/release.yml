@@ -27,7 +27,7 @@ jobs:
           java-version: 25
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - name: Build the packages
         run: |
           git config --global --add safe.directory "$PWD"
@@ -63,7 +63,7 @@ jobs:
           path: dist
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - name: Publish the npm packages, with the launcher last
         run: |
           version=${GITHUB_REF_NAME#v}

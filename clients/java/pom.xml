@@ -14,11 +14,7 @@
   <name>Evenkeel client metrics</name>
   <description>A MetricPublisher for the AWS SDK for Java 2 that reports to an Evenkeel cluster</description>
 
-  <properties>
-    <!-- An older version, so that users do not have to upgrade. The conformance module tests this module. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
+  <!-- The conformance module tests this module. -->
   <dependencies>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

@@ -28,7 +28,7 @@ Resources:
   ReserveStock:
     Type: AWS::Serverless::Function
     Properties:
-      Runtime: nodejs22.x
+      Runtime: nodejs26.x
       CodeUri: src
       Handler: shop.reserveStock
       Environment:

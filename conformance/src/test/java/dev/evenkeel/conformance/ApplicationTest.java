@@ -97,9 +97,9 @@ class ApplicationTest {
   /// application has its own directory, because test classes run in parallel.
   static Path installed(Tool tool, String application) throws IOException, InterruptedException {
     tool.require(
-        "there is no Node.js 20 or later",
+        "there is no Node.js 26 or later",
         CHECK_TIMEOUT,
-        List.of("node", "-e", "if (parseInt(process.versions.node) < 20) throw process.version"));
+        List.of("node", "-e", "if (parseInt(process.versions.node) < 26) throw process.version"));
     Path home = Path.of("target", "javascript-" + application).toAbsolutePath();
     Files.createDirectories(home);
     for (String file : List.of("package.json", "package-lock.json", application)) {

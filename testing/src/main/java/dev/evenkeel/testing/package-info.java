@@ -9,7 +9,7 @@
 /// Each server runs in a separate process, so none of its classes or libraries are on the test
 /// class path. It exits with the JVM that started it, even if that JVM is killed.
 ///
-/// This module runs on Java 17 and depends only on the JUnit API.
+/// This module depends only on the JUnit API.
 @NullMarked
 package dev.evenkeel.testing;
 

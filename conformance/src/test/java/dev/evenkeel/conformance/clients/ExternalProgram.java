@@ -49,9 +49,9 @@ final class ExternalProgram {
   /// @param prefix the name prefix for the tables that the program creates
   Report node(String prefix) throws IOException, InterruptedException {
     tool.require(
-        "there is no Node.js 20 or later",
+        "there is no Node.js 26 or later",
         CHECK_TIMEOUT,
-        List.of("node", "-e", "if (parseInt(process.versions.node) < 20) throw process.version"));
+        List.of("node", "-e", "if (parseInt(process.versions.node) < 26) throw process.version"));
     List<String> npm = List.of("npm", "--prefix", directory.toString());
     if (!Files.exists(directory.resolve("node_modules"))
         || tool.run(CHECK_TIMEOUT, with(npm, "ls", "--all")).exitCode() != 0) {

@@ -52,7 +52,7 @@ class ExamplesTest {
   void shop() throws Exception {
     tool()
         .require(
-            "it needs Node.js 20",
+            "it needs Node.js 26",
             RUN_TIMEOUT,
             List.of(Path.of("src/test/packages/project").toRealPath().toString(), "jest"));
     tool()

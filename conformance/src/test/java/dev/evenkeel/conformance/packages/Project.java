@@ -20,7 +20,7 @@ public final class Project {
   public static void test(Tool tool, String runner, Path directory, Path... packages)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(Dist.script("project"), runner));
-    tool.require("it needs Node.js 20, or pip, pytest-xdist and boto3", TIMEOUT, command);
+    tool.require("it needs Node.js 26, or pip, pytest-xdist and boto3", TIMEOUT, command);
     command.add(directory.toString());
     for (Path file : packages) {
       command.add(file.toAbsolutePath().normalize().toString());

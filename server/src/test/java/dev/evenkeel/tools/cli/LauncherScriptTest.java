@@ -36,7 +36,7 @@ class LauncherScriptTest {
   private static final String MAVEN =
       """
       #!/bin/sh
-      test "$1" != --version || exec echo "Apache Maven 3.8.7"
+      test "$1" != --version || exec echo "Apache Maven 3.10.0"
       echo "[INFO] --- maven-compiler-plugin:1:compile"
       test ! -e "$PWD/broken" || exit 1
       for argument; do
@@ -178,7 +178,7 @@ class LauncherScriptTest {
   @Test
   void fetchesMavenWithTheWrapperAndChecksItsPinnedChecksum() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/curl")), "curl is not installed");
-    program("bin/mvn", "#!/bin/sh\necho Apache Maven 3.6.3\n");
+    program("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.16\n");
     Path properties = directory.resolve(WRAPPER);
     String path = Files.readString(properties).replaceAll("(?s).*/maven2/(\\S+).*", "$1");
     program(path, "not the archive that was pinned");
@@ -280,7 +280,7 @@ class LauncherScriptTest {
   @Test
   void fetchesToolsThatDoNotFitAndKeepsOnlyVerifiedDownloads() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/curl")), "curl is not installed");
-    program("bin/mvn", "#!/bin/sh\necho Apache Maven 3.6.3\n");
+    program("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.16\n");
     program("jdk/bin/mvn", MAVEN);
     Path search = directory.resolve("scripts/find-java");
     Files.writeString(search, Files.readString(search).replace("wanted=25", "wanted=99"));
