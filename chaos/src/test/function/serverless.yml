@@ -1,7 +1,8 @@
 service: shop
 provider:
   name: aws
-  runtime: nodejs26.x
+  # The latest runtime that osls accepts. The handler runs on the installed Node.js.
+  runtime: nodejs24.x
   environment:
     RECEIVED: ${env:RECEIVED}
 functions:
