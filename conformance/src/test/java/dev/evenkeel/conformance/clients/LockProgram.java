@@ -7,6 +7,7 @@ import com.amazonaws.services.dynamodbv2.AcquireLockOptions;
 import com.amazonaws.services.dynamodbv2.AmazonDynamoDBLockClient;
 import com.amazonaws.services.dynamodbv2.AmazonDynamoDBLockClientOptions;
 import com.amazonaws.services.dynamodbv2.CreateDynamoDBTableOptions;
+import com.amazonaws.services.dynamodbv2.GetLockOptions;
 import com.amazonaws.services.dynamodbv2.LockItem;
 import com.amazonaws.services.dynamodbv2.model.LockCurrentlyUnavailableException;
 import com.amazonaws.services.dynamodbv2.model.LockNotGrantedException;
@@ -109,8 +110,12 @@ final class LockProgram {
     Await.value(() -> version(bob), later -> !later.equals(first));
   }
 
+  /// `getLock` hides the version of another owner's lock.
   private static String version(AmazonDynamoDBLockClient owner) {
-    return owner.getLock("printer", Optional.empty()).orElseThrow().getRecordVersionNumber();
+    return owner
+        .getLockFromDynamoDB(GetLockOptions.builder("printer").build())
+        .orElseThrow()
+        .getRecordVersionNumber();
   }
 
   private static void listsAllLocks(AmazonDynamoDBLockClient ann) throws InterruptedException {
