@@ -409,6 +409,22 @@ class RegionHistoryTest {
   }
 
   @Test
+  void aWriteThatIsNewerThanTheCopyLosesToATombstoneBelowTheFloor() {
+    start(west);
+    RegionCopy copy = copy(east);
+    sleep(5);
+    delete(west, "kept");
+    sleep(2);
+    world.isolate(east);
+    east.calls.region.clockError(-HOUR_MICROS);
+    putBack(east, copy);
+    east.put("kept", "older than the deletion");
+    world.heal();
+
+    assertComplete(east, west);
+  }
+
+  @Test
   void atVersion3ARegionThatIsPutBackStaysFencedUntilItIsFinalized() {
     world.sites().forEach(site -> runVersion(site, 3));
     start(west);

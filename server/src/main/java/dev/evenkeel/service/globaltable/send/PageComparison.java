@@ -39,7 +39,7 @@ final class PageComparison {
   /// The indexes of the live items that the peer does not have, although they are below its floor.
   private final List<Integer> missing = new ArrayList<>();
 
-  /// Those items, and the ones for which the peer has a tombstone that it no longer sends.
+  /// The live items for which the peer has a tombstone that it no longer sends.
   private final List<VersionedItem> deletedThere = new ArrayList<>();
 
   private PageComparison(
@@ -75,7 +75,7 @@ final class PageComparison {
     while (compared < entries.size()) {
       compared = compareFrom(compared);
     }
-    new StaleItems(sender).discard(deletedThere);
+    new StaleItems(sender).discard(missing.stream().map(items::get).toList(), deletedThere);
     for (int index : missing) {
       report(Damage.Kind.MISSING, index);
     }
@@ -126,7 +126,6 @@ final class PageComparison {
         newer.add(items.get(index));
       } else if (!own.isDeleted()) {
         missing.add(index);
-        deletedThere.add(items.get(index));
       }
     } else if (!own.isDeleted()
         && theirs.isCollectable(theirFloor)

@@ -9,6 +9,7 @@ import dev.evenkeel.service.globaltable.peer.Fences;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes the items that a replica has only because its region was put back to an earlier copy.
@@ -16,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 record StaleItems(Sender sender) {
   /// Deletes the items that come from the copy, if the replica is being refilled.
   ///
-  /// @param items live here, and deleted at or below the floor of the sender's peer
-  void discard(List<VersionedItem> items) throws IOException {
+  /// @param missing live here, and absent from the sender's peer although they are below its floor
+  /// @param deleted live here, and older than a tombstone that the peer no longer sends
+  void discard(List<VersionedItem> missing, List<VersionedItem> deleted) throws IOException {
     TableSchema table = sender.outbox().table();
     Fences.@Nullable Fence fence =
-        items.isEmpty() ? null : sender.context().fences().find(table.id());
+        missing.isEmpty() && deleted.isEmpty() ? null : sender.context().fences().find(table.id());
     if (fence == null) {
       return;
     }
@@ -28,14 +30,14 @@ record StaleItems(Sender sender) {
     if (replication == null || !fence.isRefilledBy(replication.membership())) {
       throw new IOException("the replica is waiting for its refill");
     }
-    // With a slow clock, a new write is below the peer's floor too. It is reported as damage.
+    // After an undone recovery or with a slow clock, a write that the peer has never received can
+    // be below its floor too. Without a tombstone, such an item is reported as damage.
     Predicate<VersionedItem> isStale =
         item ->
             item.version().replica() != replication.self()
                 || item.version().micros() < fence.sinceMicros();
     List<VersionedItem> tombstones =
-        items.stream()
-            .filter(isStale)
+        Stream.concat(missing.stream().filter(isStale), deleted.stream())
             .map(item ->
                 new VersionedItem(
                     VersionedItem.key(table.keys(), item.attributes()),
