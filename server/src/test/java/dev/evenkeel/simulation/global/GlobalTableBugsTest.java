@@ -266,7 +266,7 @@ class GlobalTableBugsTest extends MutantSuite {
         mutant("keeps the deleted items of a copy")
             .patch(
                 "service/globaltable/send/PageComparison.java",
-                "new StaleItems(sender).discard(deletedThere);",
+                "new StaleItems(sender).discard(missing.stream().map(items::get).toList(), deletedThere);",
                 "")
             .caughtBy(
                 "RegionHistoryTest.regionsThatAreBothPutBackEndWithTheLaterCopy",
