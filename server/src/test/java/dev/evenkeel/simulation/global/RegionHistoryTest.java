@@ -413,14 +413,21 @@ class RegionHistoryTest {
     start(west);
     RegionCopy copy = copy(east);
     sleep(5);
+    // A pass collects tombstones after it has compared their page.
+    world.drop(request -> request.from().equals("west") && request.operation().equals("Compare"));
+    sleep(1);
     delete(west, "kept");
     sleep(2);
-    world.isolate(east);
+    Runnable reconnect = world.isolate(east);
     east.calls.region.clockError(-HOUR_MICROS);
     putBack(east, copy);
     east.put("kept", "older than the deletion");
-    world.heal();
+    assertThat(west.hasTombstones()).isTrue();
+    reconnect.run();
 
+    east.calls.until(
+        "Scan", Site.NAMED, response -> response.isOk() && !response.body().contains("kept"));
+    world.heal();
     assertComplete(east, west);
   }
 
