@@ -74,6 +74,8 @@ class MisplacedDirectoryTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void aForeignDirectoryStillWorksAtHome() {
     Calls foreign = start(ZonedRegion.growing(new Simulator(2), 3, ZonedRegion.LOG));
     ZonedNode owner = nodeOf(foreign, 1);

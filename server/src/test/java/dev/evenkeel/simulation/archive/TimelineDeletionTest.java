@@ -104,6 +104,8 @@ class TimelineDeletionTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void aBackupGoesWithTheLastTimelineThatListsIt() throws IOException {
     Calls unrelated = start(2, HOUR_MICROS);
     assertThat(delete(unrelated, "", "").body())

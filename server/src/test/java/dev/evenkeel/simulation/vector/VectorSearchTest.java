@@ -90,6 +90,8 @@ class VectorSearchTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void noSearchReadsTheWholeStoreAfterARestartALostDiskOrASplit() {
     VectorTable table = filled("EUCLIDEAN", 5_000);
     List<ZonedNode> nodes = List.copyOf(table.region.nodes());
