@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,7 +24,6 @@ class ApplicationTest {
 
   // These timeouts only catch hangs. They must be long enough for a busy machine.
   private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
-  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration RUN_TIMEOUT = Duration.ofMinutes(20);
   private static final int BATCH = 25;
 
@@ -96,27 +94,13 @@ class ApplicationTest {
   /// Copies a JavaScript application next to its packages, which are installed on first use. Each
   /// application has its own directory, because test classes run in parallel.
   static Path installed(Tool tool, String application) throws IOException, InterruptedException {
-    tool.require(
-        "there is no Node.js 26 or later",
-        CHECK_TIMEOUT,
-        List.of("node", "-e", "if (parseInt(process.versions.node) < 26) throw process.version"));
     Path home = Path.of("target", "javascript-" + application).toAbsolutePath();
     Files.createDirectories(home);
     for (String file : List.of("package.json", "package-lock.json", application)) {
       Path source = APPLICATIONS.resolve(file);
       Files.copy(source, home.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
-    List<String> npm = new ArrayList<>(List.of("npm", "--prefix", home.toString()));
-    boolean complete = false;
-    if (Files.exists(home.resolve("node_modules"))) {
-      List<String> list = new ArrayList<>(npm);
-      list.addAll(List.of("ls", "--all"));
-      complete = tool.run(CHECK_TIMEOUT, list).exitCode() == 0;
-    }
-    if (!complete) {
-      npm.addAll(List.of("ci", "--no-audit", "--no-fund"));
-      tool.require("npm cannot fetch AWS's SDK", FETCH_TIMEOUT, npm);
-    }
+    NodePackages.install(tool, home);
     return home.resolve(application);
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.conformance.clients;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.conformance.Endpoint;
+import dev.evenkeel.conformance.NodePackages;
 import dev.evenkeel.conformance.Tool;
 import java.io.IOException;
 import java.net.URI;
@@ -48,16 +49,7 @@ final class ExternalProgram {
 
   /// @param prefix the name prefix for the tables that the program creates
   Report node(String prefix) throws IOException, InterruptedException {
-    tool.require(
-        "there is no Node.js 26 or later",
-        CHECK_TIMEOUT,
-        List.of("node", "-e", "if (parseInt(process.versions.node) < 26) throw process.version"));
-    List<String> npm = List.of("npm", "--prefix", directory.toString());
-    if (!Files.exists(directory.resolve("node_modules"))
-        || tool.run(CHECK_TIMEOUT, with(npm, "ls", "--all")).exitCode() != 0) {
-      tool.require(
-          "npm cannot fetch it", FETCH_TIMEOUT, with(npm, "ci", "--no-audit", "--no-fund"));
-    }
+    NodePackages.install(tool, directory);
     return run(prefix, "node", "program.mjs");
   }
 
