@@ -28,8 +28,8 @@ final class FailureDetector {
   /// Since when each node has been continuously reachable. Changed only by the ticker.
   private final Map<Long, Long> reachableSince = new ConcurrentHashMap<>();
 
-  /// The nodes that were connected at the last poll. Accessed only by the ticker.
-  private Set<Long> lastConnected = Set.of();
+  /// Since when each node has been continuously connected. Changed only by the ticker.
+  private final Map<Long, Long> connectedSince = new ConcurrentHashMap<>();
 
   /// Accessed only by the ticker.
   private boolean hasLostPeer;
@@ -61,10 +61,13 @@ final class FailureDetector {
     Set<Long> failedNow = new TreeSet<>(alive.keySet());
     failedNow.removeIf(each -> !hasFailed(each, now));
     boolean hasChanged =
-        !failedNow.equals(failed) || !connected.equals(lastConnected) || !stableNow.equals(stable);
+        !failedNow.equals(failed)
+            || !connected.equals(connectedSince.keySet())
+            || !stableNow.equals(stable);
     failed = failedNow;
     stable = stableNow;
-    lastConnected = connected;
+    connectedSince.keySet().retainAll(connected);
+    connected.forEach(peer -> connectedSince.putIfAbsent(peer, now));
     return hasChanged;
   }
 
@@ -89,6 +92,12 @@ final class FailureDetector {
       return false;
     }
     return isReplaced(member) || now - lastAlive(member, now) > failedAfterNanos;
+  }
+
+  /// Whether a node counts as failed although it has been connected for the whole failure timeout.
+  boolean isLate(long member, long now) {
+    return hasFailed(member, now)
+        && now - connectedSince.getOrDefault(member, now) > failedAfterNanos;
   }
 
   /// Whether the node's number has returned with another identity, so its data is lost.

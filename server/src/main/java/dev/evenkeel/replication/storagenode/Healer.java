@@ -436,6 +436,14 @@ public final class Healer implements AutoCloseable {
             .anyMatch(member -> failureDetector.failed().contains(member.node()));
   }
 
+  /// Over very slow links, support expires before it arrives, so connected members seem to have
+  /// failed. They still receive this leader's heartbeats, and would never elect another.
+  private boolean lacksTimelySupport(Configuration configuration, long now) {
+    return !configuration.isQuorum(member -> !failureDetector.hasFailed(member, now))
+        && configuration.members().stream()
+            .anyMatch(member -> failureDetector.isLate(member.node(), now));
+  }
+
   /// Advances the group's healing by one step. Runs on the replica's serial executor.
   private void heal(StorageReplica replica, long now) {
     Participant participant = replica.participant();
@@ -444,6 +452,10 @@ public final class Healer implements AutoCloseable {
       return;
     }
     Configuration configuration = participant.configuration();
+    if (!replica.serves() && lacksTimelySupport(configuration, now)) {
+      participant.resign(now);
+      return;
+    }
     for (Member member : configuration.members()) {
       if (member.kind() == Member.Kind.LOG && advance(replica, member, now)) {
         return;
@@ -456,7 +468,8 @@ public final class Healer implements AutoCloseable {
             .findFirst();
     if (failed.isPresent()) {
       replace(replica, failed.get(), now);
-      if (!joining.containsKey(replica.group()) && requestedMove(replica) != null) {
+      if (!joining.containsKey(replica.group())
+          && (node.host().isLossy() || requestedMove(replica) != null)) {
         // There is no spare node, so the failure may last.
         successor(replica).ifPresent(to -> participant.transfer(to, now));
       }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that three nodes and a router stay available during partial network partitions. The
@@ -202,16 +203,20 @@ class PartialCutTest {
     assertWritesSucceed();
   }
 
-  /// From 800 ms in each direction, the node's leases expire before they are renewed.
+  /// From 800 ms in each direction, the node's leases expire before they are renewed. From about 2
+  /// s, its peers seem to have failed before it knows that its links are slow.
   @ParameterizedTest
-  @ValueSource(ints = {300, 850, 1_100})
-  void aNodeWithSlowLinksLeadsNothingUntilTheyRecover(int millis) {
+  @CsvSource({"300,300", "850,850", "1100,1100", "2000,2000", "1000,2500"})
+  void aNodeWithSlowLinksLeadsNothingUntilTheyRecover(int millisMin, int millisMax) {
     assertThat(led(1)).isPositive();
-    long nanos = Duration.ofMillis(millis).toNanos();
+    long min = millisMin * Calls.MILLI;
+    long max = millisMax * Calls.MILLI + 1;
     for (int other = 2; other <= ROUTER; other++) {
-      region.network().wire(1, other).delay(nanos, nanos + 1);
-      region.network().wire(other, 1).delay(nanos, nanos + 1);
+      region.network().wire(1, other).delay(min, max);
+      region.network().wire(other, 1).delay(min, max);
     }
+    // Detecting this takes the failure timeout, and then the resignation is slow too.
+    calls.sleep(millisMax < 2_000 ? 0 : SETTLES);
     assertWritesSucceed(0);
     assertThat(led(1)).isZero();
     region.network().heal();

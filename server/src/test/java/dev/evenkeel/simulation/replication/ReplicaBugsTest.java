@@ -334,6 +334,14 @@ class ReplicaBugsTest extends MutantSuite {
                 "participant.configuration().replacing(leaving, added)",
                 "participant.configuration().with(added)")
             .caughtBy("SnapshotTest.chunksRespectTheRateLimit", "await(agreement::isQuiescent)"),
+        mutant("keeps leading although all support arrives too late")
+            .patch(
+                "replication/storagenode/Healer.java",
+                "if (!replica.serves() && lacksTimelySupport(configuration, now))",
+                "if (false)")
+            .caughtBy(
+                "PartialCutTest.aNodeWithSlowLinksLeadsNothingUntilTheyRecover",
+                "percentage of writes"),
         mutant("keeps polling a group that only waits")
             .patch(
                 "replication/storagenode/Healer.java", "if (onlyWaits(replica, now))", "if (false)")
