@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.tools.client.Responses;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +33,8 @@ class SlowRequestsTest {
           3,
           1,
           region -> {
+            // With the simulation's short lease, a leader with slow links would resign at once.
+            region.storage(new StorageOptions(Duration.ofSeconds(1), 3));
             region.addRouter();
             region.addRouter();
           });
