@@ -193,7 +193,11 @@ class StandInTest {
           "DescribeHealth",
           "{}",
           body -> {
-            assertThat(body).doesNotContain("repair failed", "recover");
+            // The node can catch up before its link to the other follower is back. The advice for
+            // the leader's zone then rightly names links.
+            assertThat(body)
+                .doesNotContainPattern("repair failed.*repair failed")
+                .doesNotContain("recover");
             return body.contains("sound");
           });
       awaitHealthy();
