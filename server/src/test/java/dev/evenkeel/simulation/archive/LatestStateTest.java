@@ -78,6 +78,8 @@ class LatestStateTest {
     long before = region.quietTime();
     region.calls.sleep(4 * SECOND);
     region.put(5);
+    // A node that holds only the catalogue starts the gap at the catalogue's last commit.
+    region.calls.create("other");
     setClocks(region, 2, true);
     region.put(1);
     long hidden = region.quietTime() - 2 * 3_600;

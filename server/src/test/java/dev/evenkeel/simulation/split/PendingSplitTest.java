@@ -90,7 +90,7 @@ class PendingSplitTest {
   void aReadErrorDuringTheCountAffectsNeitherWritesNorTotals() {
     calls.create("tab");
     calls.region.machines().forEach(each -> each.delayReads(Calls.SECOND));
-    calls.send(calls.anyProcess(), "SplitPartition", "{'TableName':'tab','At':'ffff'}", _ -> {});
+    requestSplit();
 
     // The count lasts less than a second, and a write must fall into it.
     for (int i = 0; i < 200; i++) {
@@ -107,5 +107,18 @@ class PendingSplitTest {
     calls.until(
         "ListPartitions", Calls.named("tab"), list -> Calls.members(list, "partition").size() == 2);
     new Administration(calls, calls.simulator.stream("operator")).scrub();
+  }
+
+  /// A read error can also hit the request itself, before the split is planned.
+  private void requestSplit() {
+    calls.send(
+        calls.anyProcess(),
+        "SplitPartition",
+        "{'TableName':'tab','At':'ffff'}",
+        response -> {
+          if (response.body().contains("the catalogue cannot be read")) {
+            requestSplit();
+          }
+        });
   }
 }
