@@ -42,6 +42,8 @@ public final class StreamReader {
 
   private static final int CACHED_SHARDS_MAX = 10_000;
   private static final int SEARCH_RECORDS = 8;
+  private static final int SEARCH_FIRST_STEP = 1024;
+  private static final int SEARCH_STEP_GROWTH = 16;
 
   private final Catalogue catalogue;
   private final DeletedTables deleted;
@@ -275,8 +277,12 @@ public final class StreamReader {
     ChangePosition found = after;
     long low = after.slot();
     long high = slotMax;
+    // A recovery skips 2^44 slots, and halving that gap would read the page behind it 44 times. The
+    // steps therefore start small.
+    long step = SEARCH_FIRST_STEP;
     while (low <= high) {
-      long middle = low + (high - low) / 2;
+      step = Math.min(step, (high - low) / 2);
+      long middle = low + step;
       ChangePosition from = found.max(ChangePosition.endOf(middle - 1));
       // Most entries have few records, so one page usually reaches the end of a slot.
       List<ChangeRecord> records = page(group, from, SEARCH_RECORDS, BYTES_MAX).records();
@@ -287,6 +293,7 @@ public final class StreamReader {
         found = matching.getLast().position();
         low = found.slot();
         high = matching.size() < records.size() ? low - 1 : high;
+        step *= SEARCH_STEP_GROWTH;
       }
     }
     return found;

@@ -325,6 +325,32 @@ class ShardRolloverTest {
     assertThat(letters(read(shards().getLast()))).isEqualTo("c");
   }
 
+  /// A recovery skips 2^44 slots.
+  @Test
+  void theEndOfAShardIsFoundWithFewReadsAfterARecovery() {
+    table.putAll("ab");
+    String last = numbers(read(shards().getFirst())).getLast();
+    table.calls.sleep(5 * SECOND);
+    table.region.nodes().forEach(ZonedNode::stop);
+    ZonedNode survivor = table.region.nodes().iterator().next();
+    SimulatedRecovery recovery = new SimulatedRecovery(table.calls, List.of(survivor));
+    recovery.confirm(null);
+    recovery.startSurvivors();
+    recovery.replaceLost();
+    table.putAll("c");
+    table.region.network().everyWire(wire -> wire.delay(5 * Calls.MILLI, 5 * Calls.MILLI + 1));
+
+    for (ZonedNode node : table.region.nodes()) {
+      long start = table.calls.simulator.nowNanos();
+      ClientResponse described =
+          table.calls.once(node, "DescribeStream", "{'StreamArn':'%s'}".formatted(table.stream));
+      assertThat(Calls.member(described, "EndingSequenceNumber")).isEqualTo(last);
+      assertThat((table.calls.simulator.nowNanos() - start) / (10 * Calls.MILLI))
+          .as("round trips")
+          .isLessThan(20);
+    }
+  }
+
   @Test
   void ttlDelayKeepsAnExpiredItem() {
     table.calls.ok("SetSetting", "{'Name':'ttl-delay','Value':'15m'}");
