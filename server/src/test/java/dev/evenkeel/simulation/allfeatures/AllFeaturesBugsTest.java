@@ -88,7 +88,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "platform/deletion/DeferredDeletion.java",
                 "long due = running + waitMillis;",
                 "long due = candidate.boundary() == Candidate.WHOLE ? running + waitMillis : running;")
-            .caughtBy(startFarAhead().seed(27), broken(Guarantee.KEPT)),
+            .caughtBy(startFarAhead().seed(27), broken(Guarantee.HONEST)),
         mutant("deletes a timeline without watching it")
             .patch("control/backups/TimelineDeletion.java", "requireQuiet(id, issued);", "")
             .caughtBy(plan(Procedure.DELETE_RUNNING_TIMELINE).seed(1), broken(Guarantee.KEPT)),
