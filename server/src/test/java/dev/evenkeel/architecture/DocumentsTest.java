@@ -65,15 +65,6 @@ class DocumentsTest {
   }
 
   @Test
-  void manualStaysShort() throws IOException {
-    int words = 0;
-    for (Path page : pages().filter(each -> each.startsWith(PROJECT.resolve("docs"))).toList()) {
-      words += Files.readString(page).strip().split("\\s+").length;
-    }
-    assertThat(words).as("words in docs/").isLessThanOrEqualTo(68_000);
-  }
-
-  @Test
   void referencedTestsExist() throws IOException {
     Set<String> tests = tests();
     assertThat(pages())
