@@ -6,7 +6,7 @@
 
   <groupId>dev.evenkeel</groupId>
   <artifactId>evenkeel</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Evenkeel</name>
   <description>A self-hosted, replicated, DynamoDB-compatible database</description>

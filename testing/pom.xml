@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.evenkeel</groupId>
     <artifactId>evenkeel</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
 
   <artifactId>evenkeel-testing</artifactId>

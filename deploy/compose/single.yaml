@@ -5,7 +5,7 @@ name: evenkeel
 
 services:
   evenkeel:
-    image: ${EVENKEEL_IMAGE:-evenkeel:0.6.0}
+    image: ${EVENKEEL_IMAGE:-evenkeel:0.7.0}
     environment:
       EVENKEEL_ALLOW_ANONYMOUS: "true"
     ports: ["127.0.0.1:8000:8000"]

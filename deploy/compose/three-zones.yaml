@@ -6,7 +6,7 @@
 name: evenkeel-zones
 
 x-node: &node
-  image: ${EVENKEEL_IMAGE:-evenkeel:0.6.0}
+  image: ${EVENKEEL_IMAGE:-evenkeel:0.7.0}
   read_only: true
   tmpfs: [/tmp]
   cap_drop: [ALL]

@@ -6,7 +6,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.evenkeel</groupId>
   <artifactId>evenkeel-application-kcl</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
 
   <dependencies>
     <!-- Pulls in the matching version of the Kinesis Client Library. -->

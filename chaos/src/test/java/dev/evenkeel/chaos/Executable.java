@@ -45,7 +45,7 @@ record Executable(String name, int version, @Nullable String classPath, List<Str
 
   /// Returns the release from which a rolling upgrade leads to the current build.
   static Executable previous() throws IOException, InterruptedException {
-    return release("0.5.0", 5);
+    return release("0.6.0", 6);
   }
 
   /// Returns the last release whose data directories have no cluster ID.

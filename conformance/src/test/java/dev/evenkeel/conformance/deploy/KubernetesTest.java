@@ -216,7 +216,7 @@ class KubernetesTest {
   @Test
   @Order(7)
   void rolloutScriptReplacesOneContainerOnce() throws Exception {
-    for (String version : List.of("next", "0.6.0")) {
+    for (String version : List.of("next", "0.7.0")) {
       int starts = starts("evenkeel-1");
       Tool script =
           workspace

@@ -55,12 +55,12 @@ public enum Feature {
   /// supports.
   public static final int OLDEST = 2;
 
-  /// The version that every process of a cluster must support, which is that of the previous
-  /// release. The cluster version may be lower, but all messages up to this version need no check.
+  /// The version that every process of a cluster must support. The cluster version may be lower,
+  /// but all messages up to this version need no check.
   public static final int PEER_MIN = 5;
 
   /// The highest version that this release supports. New formats belong to this version.
-  public static final int NEWEST = 6;
+  public static final int NEWEST = 7;
 
   private final int version;
   private final String description;

@@ -283,7 +283,8 @@ class DisasterLossTest {
 
   @Test
   void finalizingRaisesNoWarning() {
-    start(region -> region.nodes().forEach(node -> node.runVersion(Feature.NEWEST - 1)));
+    int version = Feature.ARCHIVE_PROGRESS.version() - 1;
+    start(region -> region.nodes().forEach(node -> node.runVersion(version)));
     calls.stopRegion();
     calls.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
     calls.startRegion();

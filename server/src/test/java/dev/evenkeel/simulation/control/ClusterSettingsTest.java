@@ -148,7 +148,7 @@ class ClusterSettingsTest {
 
   @Test
   void nothingIsStoredBeforeTheUpgradeIsFinalized() {
-    region.nodes().forEach(node -> node.runVersion(Feature.NEWEST - 1));
+    region.nodes().forEach(node -> node.runVersion(Feature.CLUSTER_SETTINGS.version() - 1));
     calls.startRegion();
     for (ZonedNode node : region.nodes()) {
       node.runVersion(Feature.NEWEST);

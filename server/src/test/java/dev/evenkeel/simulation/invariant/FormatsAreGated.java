@@ -27,7 +27,7 @@ public final class FormatsAreGated {
   private final ZonedRegion region;
   private final int version;
   private final Terms storable;
-  private final Terms receivable = Terms.upTo(Feature.PEER_MIN);
+  private final Terms receivable;
   private final Set<String> checkedFormats = new TreeSet<>();
   private boolean isFinalizing;
 
@@ -36,6 +36,7 @@ public final class FormatsAreGated {
     this.region = region;
     this.version = version;
     this.storable = Terms.upTo(version);
+    this.receivable = Terms.upTo(Math.max(version, Feature.PEER_MIN));
     region.network().observe(this::onFrame);
     region.archiveAll(new CheckedArchive());
     region.beforeStart(machine -> {
