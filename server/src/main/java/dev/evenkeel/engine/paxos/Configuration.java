@@ -63,6 +63,10 @@ public record Configuration(long generation, List<Member> members) {
     return member != null && member.kind() == Member.Kind.STORAGE;
   }
 
+  public boolean hasOnlyStorageReplicas() {
+    return members.stream().allMatch(member -> member.kind() == Member.Kind.STORAGE);
+  }
+
   /// Returns the former members for which log replicas stand in.
   public List<Long> absent() {
     return members.stream()

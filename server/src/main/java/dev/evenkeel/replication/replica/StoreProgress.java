@@ -161,8 +161,8 @@ public final class StoreProgress {
   }
 
   /// Truncates the log after the store has been flushed. The log normally keeps the entries that
-  /// any storage replica may still need. If it is too long, it is truncated up to what a quorum has
-  /// stored, and lagging replicas then need a snapshot.
+  /// any current or future storage replica may still need. If it is too long, it is truncated up to
+  /// what a quorum has stored, and lagging replicas then need a snapshot.
   ///
   /// @param oldSegments the segments before this one may be released if the store reflects all
   ///   records
@@ -184,10 +184,11 @@ public final class StoreProgress {
       if (saved.serves && saved.base == replica.state().membership().base()) {
         participant.stored(saved.slot, now);
       }
-      // An absent member will need the entries from its last slot, and any storage replica may
-      // lead by then.
+      // The slot that all storage replicas have stored ignores an absent member. It also ignores a
+      // log replica that has the items, because it has returned or is being rebuilt. Truncating
+      // their next entries would cost a copy, and any storage replica may lead when they need them.
       long everywhere =
-          participant.configuration().absent().isEmpty() ? participant.storedEverywhere() : 0;
+          participant.configuration().hasOnlyStorageReplicas() ? participant.storedEverywhere() : 0;
       long others = mustShrink ? participant.storedByQuorum() : everywhere;
       long needed = saved.serves ? Math.min(saved.slot, others) : saved.slot;
       long slot = isArchived ? Math.min(needed, archived.released()) : needed;

@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.engine.paxos.Configuration;
-import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -163,7 +162,7 @@ final class ReplicaRemover {
         && replica.participant().mayPropose()
         && replica.participant().isSettled()
         && !configuration.contains(from)
-        && configuration.members().stream().allMatch(member -> member.kind() == Member.Kind.STORAGE)
+        && configuration.hasOnlyStorageReplicas()
         && !node.healer().isJoining(replica.group(), from);
   }
 

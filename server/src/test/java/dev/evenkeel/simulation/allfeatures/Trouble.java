@@ -3,12 +3,15 @@ package dev.evenkeel.simulation.allfeatures;
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Wire;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.fault.ReturnStep;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -31,6 +34,10 @@ public enum Trouble {
   NODE_CRASH,
   POWER_FAILURE,
   PAUSE,
+
+  /// A node is down for long enough to be replaced by stand-ins, and pauses at a step of its
+  /// return.
+  STALLED_RETURN,
 
   /// All nodes but one pause for longer than a request waits, so its outcome is unknown.
   PAUSED_MAJORITY,
@@ -85,6 +92,7 @@ public enum Trouble {
             cluster.region.nodes().forEach(each -> crash(each, random));
           });
       case PAUSE -> once(() -> pause(node, random));
+      case STALLED_RETURN -> stallReturn(cluster, node);
       case PAUSED_MAJORITY -> once(() -> pauseAllBut(node, cluster));
       case SLOW_READS ->
           toggle(on -> running(cluster).forEach(each -> each.delayReads(on ? 100 * MILLI : 0)));
@@ -114,6 +122,41 @@ public enum Trouble {
     }
     wires.forEach(wire -> wire.delay(nanos, nanos + 1));
     return () -> wires.forEach(Wire::heal);
+  }
+
+  private static Runnable stallReturn(Cluster cluster, ZonedNode node) {
+    Deployment all = cluster.deployment;
+    List<Long> groups =
+        Stream.ofNullable(node.storage())
+            .flatMap(storage -> storage.replicas().stream())
+            .map(StorageReplica::group)
+            .sorted()
+            .toList();
+    if (groups.isEmpty()) {
+      return () -> {};
+    }
+    long group = all.any(groups);
+    ReturnStep step = all.any(List.of(ReturnStep.values()));
+    long offNanos = SECOND + all.random.nextLong(SECOND / 2);
+    node.losePower(CrashLoss.ARBITRARY, offNanos);
+    AtomicBoolean hasEnded = new AtomicBoolean();
+    Runnable watch =
+        new Runnable() {
+          @Override
+          public void run() {
+            if (hasEnded.get()) {
+              return;
+            }
+            if (step.isReached(cluster.region, node, group)) {
+              all.note("node " + node.number() + " stalls at " + step + " in group " + group);
+              pause(node, all.random);
+            } else {
+              all.simulator.after(MILLI, "watch a return", this);
+            }
+          }
+        };
+    all.simulator.after(offNanos, "watch a return", watch);
+    return () -> hasEnded.set(true);
   }
 
   private static void pauseAllBut(ZonedNode node, Cluster cluster) {
