@@ -138,7 +138,10 @@ public final class ScrubAccess {
           // The log stays readable from its start, because a lagging member may need it.
           replica
               .snapshotInstaller()
-              .begin(participant.joinBase(), participant.configuration(), participant.ballot());
+              .begin(
+                  participant.joinBase(),
+                  participant.configuration(),
+                  "the replica's data is damaged");
           replica.afterStep(now);
           return true;
         });

@@ -3,11 +3,11 @@ package dev.evenkeel.replication.replica;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Participant;
+import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.replication.partition.PartitionStats;
 import java.io.IOException;
@@ -51,6 +51,9 @@ final class SnapshotInstaller {
   /// Entries chosen in a split group while `pendingState` is unwritten. Such a group fetches no
   /// snapshot, so it would not reread them from the log. Accessed only on the serial executor.
   private final List<Entry> chosenMeanwhile = new ArrayList<>(0);
+
+  /// Why the next copy is needed. Accessed only on the serial executor.
+  private String reason = "the node has none of its items";
 
   private final LongAdder fetchedBytes = new LongAdder();
 
@@ -100,11 +103,16 @@ final class SnapshotInstaller {
 
   /// Restarts the log after the slot, which invalidates the stored data. If the store rejects the
   /// write, it is retried later.
-  void begin(long slot, Configuration configuration, Ballot promised) {
+  ///
+  /// @param cause why the data is invalid, for the log
+  void begin(long slot, Configuration configuration, String cause) {
+    if (replica.state().isServing() || replica.state().cursor().length > 0) {
+      reason = cause;
+    }
     boolean isWaiting = pendingState != null;
     preload = null;
     chosenMeanwhile.clear();
-    pendingState = replica.state().rebased(slot, configuration, promised);
+    pendingState = replica.state().rebased(slot, configuration, replica.participant().ballot());
     if (!isWaiting) {
       writePendingState();
     }
@@ -367,6 +375,16 @@ final class SnapshotInstaller {
       SnapshotChunks.unpack(chunk.pairs(), batch);
       replica.applier().replace(after, batch);
     }
+    if (first) {
+      LOGGER.log(
+          System.Logger.Level.INFO,
+          "copying partition "
+              + replica.group()
+              + " to node "
+              + NodeIdentity.node(node.self())
+              + ": "
+              + reason);
+    }
     return true;
   }
 
@@ -380,11 +398,9 @@ final class SnapshotInstaller {
       if (from < to) {
         LogFetch.Found found = LogFetch.read(replica.log(), from, to, REPLAY_BYTES);
         if (found.gone()) {
-          LOGGER.log(
-              System.Logger.Level.WARNING,
-              "the log no longer has the entries after the snapshot; fetching a new snapshot");
           onSerial(() -> {
             if (replica.state().phase() == ReplicaState.Phase.RESTORING) {
+              reason = "the log no longer has the entries after the previous copy";
               abandonSnapshot();
             }
             return true;

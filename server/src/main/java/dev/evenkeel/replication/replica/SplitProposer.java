@@ -49,6 +49,10 @@ final class SplitProposer {
   private final SpeculativeState speculative;
   private @Nullable Attempt attempt;
 
+  /// Whether this replica has received a valid request. It never needs resetting, because autoadmin
+  /// repeats the request until the partition has split. May be read on any thread.
+  private volatile boolean isRequested;
+
   private enum Stage {
     COUNTING,
     CLOSED,
@@ -89,6 +93,10 @@ final class SplitProposer {
     return current != null && current.stage != Stage.COUNTING;
   }
 
+  boolean isRequested() {
+    return isRequested;
+  }
+
   /// Starts a split. The replica must be the leader and hold the lease.
   void begin(Request.Split request, Consumer<WriteOutcome> done) {
     Attempt current = attempt;
@@ -106,6 +114,11 @@ final class SplitProposer {
           new WriteOutcome.Rejected(
               ApiException.validation("The split key is outside the partition")));
       return;
+    }
+    if (!isRequested) {
+      isRequested = true;
+      // The healer ends any wait for an absent member.
+      node.host().onChanged(replica);
     }
     try {
       Partition first = replica.partition().split(request.at(), request.first()).getFirst();

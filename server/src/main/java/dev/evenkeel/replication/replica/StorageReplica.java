@@ -193,6 +193,11 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return lineage;
   }
 
+  /// Whether this replica has been asked to split its partition. Thread-safe.
+  public boolean isSplitRequested() {
+    return writes.splitProposer().isRequested();
+  }
+
   public Lag lag() {
     return lag;
   }
@@ -570,7 +575,10 @@ public final class StorageReplica implements LocalReplica, LogListener {
       StorageReplica.this.configuration = configuration;
       applier.abandon("the replica fell behind");
       applier.takeChosen();
-      snapshotInstaller.begin(slot, configuration, participant.ballot());
+      snapshotInstaller.begin(
+          slot,
+          configuration,
+          "the leader's log no longer has the entries that the replica is missing");
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.Feature;
-import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -13,6 +12,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,6 +45,11 @@ public final class Absences {
   ///
   /// @param isRestart whether the node has permission to stop
   public record Wait(boolean isRestart, Duration elapsed, Duration remaining) {}
+
+  /// What a log replica should be.
+  ///
+  /// @param reasonToCopy why the partition is copied to it, for the log; empty if it waits
+  record Review(Member member, String reasonToCopy) {}
 
   Absences(
       ReplicaContext node, Zones zones, FailureDetector detector, Supplier<Duration> rebuildAfter) {
@@ -93,42 +98,69 @@ public final class Absences {
 
   /// Returns the log replica that replaces a failed member. If that was a stand-in, its successor
   /// stands in for the same node.
-  Member successor(Configuration configuration, Member failed, long spare, long now) {
+  Review successor(StorageReplica replica, Member failed, long spare, long now) {
     Member.@Nullable StandIn standIn = failed.standIn();
     if (standIn == null && node.host().allows(Feature.STAND_INS)) {
       standIn = new Member.StandIn(failed.node(), true);
     }
-    return review(configuration, new Member(spare, Member.Kind.LOG, standIn), now);
+    Member successor = new Member(spare, Member.Kind.LOG, standIn);
+    return standIn == null
+        ? new Review(successor, name(failed.node()) + " has failed")
+        : review(replica, successor, now);
   }
 
-  /// Returns what a member should be now. A stand-in stops waiting when the time is over, or when
-  /// one more failure would lose the group's items. It remains a stand-in while it copies, because
-  /// a late return is still cheaper than the rest of the copy.
-  Member review(Configuration configuration, Member member, long now) {
-    if (!(member.standIn() instanceof Member.StandIn(long absent, boolean waits))) {
-      return member;
-    }
+  /// Returns what a stand-in should be now. One that stops waiting remains a stand-in while it
+  /// copies, because a late return is still cheaper than the rest of the copy.
+  Review review(StorageReplica replica, Member member, long now) {
+    Member.StandIn standIn = Objects.requireNonNull(member.standIn());
+    long absent = standIn.absent();
     if (!mayReturn(absent)) {
-      return new Member(member.node(), Member.Kind.LOG);
+      return new Review(
+          new Member(member.node(), Member.Kind.LOG),
+          name(absent)
+              + (detector.isReplaced(absent)
+                  ? " has lost its data"
+                  : " was drained or decommissioned"));
     }
+    String reason =
+        standIn.waits()
+            ? reasonToStopWaiting(replica, absent, now)
+            : "the node that was copying it in place of " + name(absent) + " has failed";
+    return new Review(
+        new Member(member.node(), Member.Kind.LOG, new Member.StandIn(absent, reason.isEmpty())),
+        reason);
+  }
 
+  /// Returns an empty string if the group can wait for the absent member.
+  private String reasonToStopWaiting(StorageReplica replica, long absent, long now) {
     long stores =
-        configuration.members().stream()
+        replica.configuration().members().stream()
             .filter(
                 each -> each.kind() == Member.Kind.STORAGE && !detector.hasFailed(each.node(), now))
             .count();
-    return new Member(
-        member.node(),
-        Member.Kind.LOG,
-        new Member.StandIn(absent, waits && stores > 1 && remainingWait(absent).isPresent()));
+    if (stores <= 1) {
+      return "it has only one storage replica left";
+    }
+    // A group splits only while all its members are storage replicas (R9). A hot partition would
+    // otherwise throttle its clients for the rest of the wait.
+    if (replica.isSplitRequested()) {
+      return "it must split while " + name(absent) + " is away";
+    }
+    return remainingWait(absent).isPresent()
+        ? ""
+        : name(absent) + " has not returned within rebuild-after";
   }
 
   /// Whether a member is a stand-in that must keep waiting for a node that is still absent.
-  boolean keepsWaiting(Configuration configuration, Member member, long now) {
+  boolean keepsWaiting(StorageReplica replica, Member member, long now) {
     return member.standIn() instanceof Member.StandIn(long absent, _)
         && !node.support().isHeld(absent, now)
         && member.waits()
-        && review(configuration, member, now).waits();
+        && review(replica, member, now).member().waits();
+  }
+
+  static String name(long member) {
+    return "node " + NodeIdentity.node(member);
   }
 
   /// Ends the absences of the stable nodes for which no log replica stands in.

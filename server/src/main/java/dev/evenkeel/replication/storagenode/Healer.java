@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each pass advances every group by one step. No state needs to survive a restart.
 public final class Healer implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(Healer.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /// The interval between full scans, in case a change notification was missed.
@@ -128,7 +129,7 @@ public final class Healer implements AutoCloseable {
   public Set<Long> inProgress() {
     Set<Long> groups = new HashSet<>(joining.keySet());
     for (StorageReplica replica : replicas.values()) {
-      if (replica.serves() && !hasOnlyStorageReplicas(replica.configuration())) {
+      if (replica.serves() && !replica.configuration().hasOnlyStorageReplicas()) {
         groups.add(replica.group());
       }
     }
@@ -152,11 +153,6 @@ public final class Healer implements AutoCloseable {
     return groups;
   }
 
-  private static boolean hasOnlyStorageReplicas(Configuration configuration) {
-    return configuration.members().stream()
-        .allMatch(member -> member.kind() == Member.Kind.STORAGE);
-  }
-
   /// Handles a member's report that it has no replica, because it never had one or the request to
   /// open it was lost. Any member may open it, not just the leader, because a lone replica out of
   /// three can never be elected.
@@ -177,8 +173,10 @@ public final class Healer implements AutoCloseable {
         participant.configuration().members().stream()
             .filter(each -> each.standIn() != null && each.standIn().absent() == member)
             .forEach(each ->
-                participant.reconfigure(
-                    participant.configuration().with(new Member(each.node(), Member.Kind.LOG)),
+                endWait(
+                    replica,
+                    new Member(each.node(), Member.Kind.LOG),
+                    Absences.name(member) + " has returned without its replica",
                     now));
       } else if (participant.mayPropose() && participant.isSettled()) {
         // The node was joining but its replica is gone. The next pass reopens it.
@@ -318,12 +316,12 @@ public final class Healer implements AutoCloseable {
     Configuration configuration = replica.configuration();
     return replica.serves()
         && !isSettling(replica)
-        && !hasOnlyStorageReplicas(configuration)
+        && !configuration.hasOnlyStorageReplicas()
         && configuration.members().stream()
             .allMatch(member ->
                 !failureDetector.hasFailed(member.node(), now)
                     && (member.kind() == Member.Kind.STORAGE
-                        || absences.keepsWaiting(configuration, member, now)));
+                        || absences.keepsWaiting(replica, member, now)));
   }
 
   /// A split parent's membership is fixed, so copies stand in for members that are missing, have
@@ -349,7 +347,7 @@ public final class Healer implements AutoCloseable {
   private boolean isInProgress(long group) {
     StorageReplica replica = replicas.get(group);
     return joining.containsKey(group)
-        || (replica != null && !hasOnlyStorageReplicas(replica.configuration()));
+        || (replica != null && !replica.configuration().hasOnlyStorageReplicas());
   }
 
   private void activateIfNeeded(@Nullable StorageReplica replica, long now) {
@@ -431,7 +429,7 @@ public final class Healer implements AutoCloseable {
 
   /// Whether the group includes a log replica or a member that had failed as of the last pass.
   private boolean isUnderReplicated(Configuration configuration) {
-    return !hasOnlyStorageReplicas(configuration)
+    return !configuration.hasOnlyStorageReplicas()
         || configuration.members().stream()
             .anyMatch(member -> failureDetector.failed().contains(member.node()));
   }
@@ -473,7 +471,7 @@ public final class Healer implements AutoCloseable {
         // There is no spare node, so the failure may last.
         successor(replica).ifPresent(to -> participant.transfer(to, now));
       }
-    } else if (hasOnlyStorageReplicas(configuration)) {
+    } else if (configuration.hasOnlyStorageReplicas()) {
       Optional<Long> successor = successor(replica);
       if (successor.isPresent()) {
         participant.transfer(successor.get(), now);
@@ -511,12 +509,40 @@ public final class Healer implements AutoCloseable {
       return true;
     }
 
-    Member next =
-        member.standIn() == null || participant.canCatchUp(member.standIn().absent(), now)
-            ? absences.review(configuration, member, now)
-            : new Member(member.node(), Member.Kind.LOG);
-    return !next.equals(member)
-        && reconfigure(participant, configuration.with(next), "replica.wait-ended", now);
+    if (!(member.standIn() instanceof Member.StandIn(long absent, _))) {
+      return false;
+    }
+    if (!participant.canCatchUp(absent, now)) {
+      return endWait(
+          replica,
+          new Member(member.node(), Member.Kind.LOG),
+          "the log no longer has the entries that " + Absences.name(absent) + " is missing",
+          now);
+    }
+    Absences.Review review = absences.review(replica, member, now);
+    return !review.member().equals(member)
+        && endWait(replica, review.member(), review.reasonToCopy(), now);
+  }
+
+  /// Changes a stand-in into a log replica that copies the items.
+  ///
+  /// @return whether the reconfiguration was proposed
+  private boolean endWait(StorageReplica replica, Member next, String reason, long now) {
+    Participant participant = replica.participant();
+    Configuration configuration = participant.configuration();
+    @Nullable Member before = configuration.member(next.node());
+    boolean isProposed =
+        reconfigure(participant, configuration.with(next), "replica.wait-ended", now);
+    if (isProposed && before != null && before.waits()) {
+      logCopy(replica, next.node(), reason);
+    }
+    return isProposed;
+  }
+
+  private static void logCopy(StorageReplica replica, long to, String reason) {
+    LOGGER.log(
+        System.Logger.Level.INFO,
+        "partition " + replica.group() + " will be copied to " + Absences.name(to) + ": " + reason);
   }
 
   /// A member that lags could not vote in time if another one failed, so it catches up first.
@@ -557,9 +583,12 @@ public final class Healer implements AutoCloseable {
       spare = found.get();
       joining.put(replica.group(), spare);
     }
-    if (swapIn(
-        replica, failed.node(), absences.successor(configuration, failed, spare, now), now)) {
+    Absences.Review successor = absences.successor(replica, failed, spare, now);
+    if (swapIn(replica, failed.node(), successor.member(), now)) {
       node.probes().hit("replica.log-replica-in-place");
+      if (!successor.member().waits()) {
+        logCopy(replica, spare, successor.reasonToCopy());
+      }
     }
   }
 
@@ -579,6 +608,13 @@ public final class Healer implements AutoCloseable {
     boolean isRequested = requestedMove(replica) != null;
     if (swapIn(replica, move.from(), new Member(move.to(), Member.Kind.LOG), now)) {
       node.probes().hit(isRequested ? "replica.moved-as-asked" : "replica.zone-regained");
+      String reason =
+          isRequested
+              ? "the rebalancer or an operator moves it from " + Absences.name(move.from())
+              : zones.isLeaving(move.from())
+                  ? Absences.name(move.from()) + " is being drained"
+                  : "its replicas are not spread over three zones";
+      logCopy(replica, move.to(), reason);
     }
   }
 

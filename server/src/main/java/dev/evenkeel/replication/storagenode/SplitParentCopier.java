@@ -84,5 +84,14 @@ final class SplitParentCopier {
       replicaLifecycle.installCopyChunk(group, chunk.pairs(), next.length == 0);
       context.jobs().onCopied(chunk.pairs().length);
     }
+    if (replicaLifecycle.has(group)) {
+      LOGGER.log(
+          System.Logger.Level.INFO,
+          "copied the change records of split partition "
+              + group
+              + " to "
+              + Absences.name(context.self())
+              + ": one of its members is missing or is being drained");
+    }
   }
 }

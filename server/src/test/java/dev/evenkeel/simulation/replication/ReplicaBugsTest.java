@@ -357,10 +357,16 @@ class ReplicaBugsTest extends MutantSuite {
         mutant("truncates the entries that an absent member needs")
             .patch(
                 "replication/replica/StoreProgress.java",
-                "participant.configuration().absent().isEmpty() ?",
+                "participant.configuration().hasOnlyStorageReplicas() ?",
                 "true ?")
             .caughtBy(
                 "StandInTest.returningNodeTakesItsPlaceBackWithoutACopy", "isEqualTo(original)"),
+        mutant("truncates the entries that a returned member needs before its promotion")
+            .patch(
+                "replication/replica/StoreProgress.java",
+                "participant.configuration().hasOnlyStorageReplicas() ?",
+                "participant.configuration().absent().isEmpty() ?")
+            .caughtBy("StandInTest.nodeThatStallsAsItReturnsIsNotCopied", "bytes copied"),
         mutant("leaves two members of a group in one zone")
             .patch(
                 "replication/storagenode/ZonePlacement.java",

@@ -15,24 +15,35 @@ import dev.evenkeel.engine.paxos.Participant;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.TestSeed;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.fault.ReturnStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node that returns in time gets its replicas back without a copy. The cluster has two nodes in
@@ -44,9 +55,32 @@ class StandInTest {
   private static final long WAIT = 20 * SECOND;
 
   private final Set<String> written = new TreeSet<>();
+  private final List<String> logged = new ArrayList<>();
+  private final Logger logger = Logger.getLogger("dev.evenkeel.replication");
+  private final Handler handler =
+      new StreamHandler() {
+        @Override
+        public void publish(LogRecord record) {
+          logged.add(record.getMessage());
+        }
+      };
   private Calls calls;
   private Set<String> original;
   private ZonedNode follower;
+
+  @BeforeEach
+  void captureLog() {
+    logger.setLevel(Level.INFO);
+    logger.setUseParentHandlers(false);
+    logger.addHandler(handler);
+  }
+
+  @AfterEach
+  void releaseLog() {
+    logger.removeHandler(handler);
+    logger.setUseParentHandlers(true);
+    logger.setLevel(null);
+  }
 
   private void start(Consumer<ZonedRegion> before) {
     start(TestSeed.VALUE, before);
@@ -83,25 +117,35 @@ class StandInTest {
             .filter(node -> node.number() != partition().leader())
             .findFirst()
             .orElseThrow();
+    logged.clear();
   }
 
   private void write(int count, int bytes) {
+    write(calls::anyProcess, count, bytes);
+  }
+
+  private void write(Supplier<ZonedNode> process, int count, int bytes) {
     for (int i = 0; i < count; i++) {
       String key = "key-" + written.size();
-      calls.ok(
+      calls.until(
+          process,
           "PutItem",
           "{'TableName':'tab','Item':{'p':{'S':'%s'},'v':{'S':'%s'}}}"
-              .formatted(key, "v".repeat(bytes)));
+              .formatted(key, "v".repeat(bytes)),
+          ClientResponse::isOk);
       written.add(key);
     }
   }
 
   private PartitionList.Partition partition() {
+    return partitions().getFirst();
+  }
+
+  private List<PartitionList.Partition> partitions() {
     try {
       return AdminJson.read(
               PartitionList.class, calls.ok("ListPartitions", Calls.named("tab")).json())
-          .partitions()
-          .getFirst();
+          .partitions();
     } catch (SyntaxException e) {
       throw new AssertionError(e);
     }
@@ -144,6 +188,14 @@ class StandInTest {
     long before = copied();
     calls.await("items are copied", () -> copied() > before);
     return calls.simulator.nowNanos() - start;
+  }
+
+  /// The leader logs its decision, and the node that fetches the items logs the start.
+  private void assertCopyIsLogged(String reason) {
+    String partition = "partition " + partition().partition();
+    assertThat(logged)
+        .anyMatch(line -> line.startsWith(partition + " will be copied") && line.contains(reason))
+        .anyMatch(line -> line.startsWith("copying " + partition + " to node"));
   }
 
   private void assertComplete() {
@@ -209,6 +261,133 @@ class StandInTest {
     assertComplete();
   }
 
+  /// The node stalls for less than the failure timeout, and after another restart for longer. Each
+  /// time, the others take checkpoints that would otherwise truncate the entries that it misses.
+  @ParameterizedTest
+  @EnumSource
+  void nodeThatStallsAsItReturnsIsNotCopied(ReturnStep step) {
+    start(_ -> {});
+    long group = Long.parseLong(partition().partition());
+    ZonedNode leader = requireNonNull(calls.region.leader(group));
+    long before = copied() - requireNonNull(follower.storage()).jobs().copiedBytes();
+
+    for (long stall : List.of(300 * MILLI, 2 * SECOND)) {
+      follower.stop();
+      awaitStandIn();
+      write(20, 1_000);
+      follower.resume(false);
+      calls.await("the node reaches the step", () -> step.isReached(calls.region, follower, group));
+      follower.machine().pause(stall);
+      while (follower.machine().isPaused()) {
+        write(() -> leader, 2, 1_000);
+        calls.region.nodes().forEach(node -> requireNonNull(node.storage()).requestFlush());
+        calls.sleep(50 * MILLI);
+      }
+      awaitHealthy();
+
+      assertThat(copied()).as("bytes copied after %d ms", stall / MILLI).isEqualTo(before);
+      assertThat(members()).isEqualTo(original);
+    }
+    assertComplete();
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("long")
+  void logIsTruncatedForANodeThatStallsBeforeItsPromotionAndNeverResumes() {
+    start(region -> {
+      region.storage(region.storage().withLimits(region.storage().copyLimit(), 3));
+      region.rebuildAfter(Duration.ofHours(1));
+    });
+    long group = Long.parseLong(partition().partition());
+    ZonedNode leader = requireNonNull(calls.region.leader(group));
+    Participant log = requireNonNull(requireNonNull(leader.storage()).replica(group)).participant();
+    follower.stop();
+    awaitStandIn();
+    follower.resume(false);
+    calls.await(() -> ReturnStep.LOG_REPLICA.isReached(calls.region, follower, group));
+    follower.stop();
+    long missed = log.last() + 1;
+    calls.sleep(SECOND);
+
+    write(300, 60_000);
+
+    assertThat(log.truncated()).isGreaterThan(missed);
+    calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
+    assertComplete();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "zone"})
+  void partitionSplitsWhileAMemberIsAway(String failure) {
+    start(region -> region.rebuildAfter(Duration.ofHours(1)));
+    List<ZonedNode> away =
+        calls.region.nodes().stream()
+            .filter(node ->
+                failure.equals("node")
+                    ? node.equals(follower)
+                    : node.zone().equals(follower.zone()))
+            .toList();
+    away.forEach(ZonedNode::stop);
+    awaitStandIn();
+    calls.sleep(2 * SECOND);
+    long start = calls.simulator.nowNanos();
+
+    assertThat(calls.ok("SplitPartition", "{'TableName':'tab','At':'80'}").body())
+        .contains("\"done\":true");
+
+    assertThat(calls.simulator.nowNanos() - start).isLessThan(5 * SECOND);
+    assertThat(logged).anyMatch(line -> line.contains("it must split while node"));
+    write(10, 1_000);
+    away.forEach(node -> node.resume(false));
+    awaitHealthy();
+    assertComplete();
+  }
+
+  @Test
+  void splitThatWaitsForACopyDelaysNoOtherSplit() {
+    start(region -> {
+      region.partitions(4);
+      region.storage(region.storage().withLimits(Pace.Limit.always(5_000), 100));
+    });
+    write(100, 20_000);
+    PartitionList.Partition other =
+        partitions().stream()
+            .filter(each -> each.members().stream().noneMatch(it -> it.node() == follower.number()))
+            .findFirst()
+            .orElseThrow();
+    follower.stop();
+    awaitStandIn();
+    calls.send(calls.anyProcess(), "SplitPartition", "{'TableName':'tab','At':'20'}", _ -> {});
+    calls.untilOk("ListJobs", "{}", "\"split\"");
+    long start = calls.simulator.nowNanos();
+
+    assertThat(
+            calls
+                .ok("SplitPartition", "{'TableName':'tab','At':'%s80'}".formatted(other.from()))
+                .body())
+        .contains("\"done\":true");
+
+    assertThat(calls.simulator.nowNanos() - start).isLessThan(5 * SECOND);
+    assertThat(partitions()).as("one split is still waiting").hasSize(5);
+  }
+
+  /// A few more bytes do no harm, so they are no reason to copy the largest partitions.
+  @Test
+  void splitBySizeWaitsForTheAbsentMember() {
+    start(region -> region.partitionBytesMax(200_000));
+    long before = copied() - requireNonNull(follower.storage()).jobs().copiedBytes();
+    follower.stop();
+    awaitStandIn();
+    write(30, 10_000);
+    calls.sleep(WAIT / 4);
+
+    assertThat(copied()).isEqualTo(before);
+    follower.resume(false);
+    calls.until(
+        "ListPartitions", Calls.named("tab"), list -> Calls.members(list, "partition").size() > 1);
+  }
+
   /// The restart erases the route of the split partition, which showed that the stand-in has left.
   @Test
   void standInThatMissesItsRemovalAndASplitIsStillDeleted() {
@@ -272,6 +451,7 @@ class StandInTest {
 
     assertThat(nanosUntilCopy()).isBetween(WAIT - SECOND, WAIT + SECOND);
     awaitHealthy();
+    assertCopyIsLogged("node " + follower.number() + " has not returned within rebuild-after");
     assertThat(storageReplicas()).hasSize(3).doesNotContain(follower);
   }
 
@@ -332,6 +512,13 @@ class StandInTest {
     }
     calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
     assertThat(storageReplicas()).hasSize(3);
+    assertCopyIsLogged(
+        switch (event) {
+          case "lost disk" -> "has lost its data";
+          case "drain" -> "was drained";
+          case "new setting" -> "has not returned";
+          default -> "only one storage replica left";
+        });
     assertComplete();
   }
 
@@ -372,6 +559,7 @@ class StandInTest {
     write(300, 60_000);
 
     calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
+    assertCopyIsLogged("the log no longer has the entries");
     follower.resume(false);
     awaitHealthy();
     assertComplete();
@@ -423,8 +611,7 @@ class StandInTest {
 
   @Test
   void idlePartitionIsCopiedToANodeThatMissedBecomingAMember() {
-    // With most seeds, the leader keeps the entry for the stopped node. Frequent scrubs would add
-    // entries to the idle log.
+    // Frequent scrubs would add entries to the idle log.
     start(-TestSeed.VALUE, region -> region.scrubOptions(ZonedRegion.DAILY_SCRUB));
     ZonedNode target =
         calls.region.nodes().stream()
@@ -432,14 +619,14 @@ class StandInTest {
             .findFirst()
             .orElseThrow();
     String group = partition().partition();
-    Participant log =
+    StorageReplica leader =
         storageReplicas().stream()
             .map(node ->
                 requireNonNull(requireNonNull(node.storage()).replica(Long.parseLong(group))))
             .filter(StorageReplica::serves)
             .findFirst()
-            .orElseThrow()
-            .participant();
+            .orElseThrow();
+    Participant log = leader.participant();
     long before = log.last();
     calls.send(
         follower,
@@ -448,6 +635,9 @@ class StandInTest {
         _ -> {});
     calls.await("the change is proposed", () -> log.last() > before);
     target.stop();
+    calls.await("the change is chosen", () -> log.chosen() > before);
+    // A checkpoint does this once other partitions have filled the node's log.
+    leader.step(_ -> log.truncate(log.chosen()));
     calls.await("the change is truncated", () -> log.truncated() > before);
     target.resume(false);
 

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -72,10 +73,19 @@ public final class SizeSplitter {
     failedAtBytes.keySet().removeIf(group -> localNodes.leader(group) == null);
     for (StorageReplica replica : localNodes.replicas()) {
       long bytes = replica.state().items().bytes();
-      if ((bytes > limit || fillsDisks(replica, bytes)) && replica.serves() && !task.isStopped()) {
+      if ((bytes > limit || fillsDisks(replica, bytes))
+          && replica.serves()
+          && !waitsForMember(replica)
+          && !task.isStopped()) {
         splitIfGrown(replica.partition().table(), replica.group(), bytes);
       }
     }
+  }
+
+  /// A planned split would end the wait for an absent member, and copy the partition. Unlike load,
+  /// size is not urgent enough for that.
+  private static boolean waitsForMember(StorageReplica replica) {
+    return replica.configuration().members().stream().anyMatch(Member::waits);
   }
 
   private boolean fillsDisks(StorageReplica replica, long bytes) {

@@ -108,10 +108,19 @@ public final class SplitCoordinator implements JobSource {
         && table.partitionings().stream().anyMatch(each -> !each.planned().isEmpty());
   }
 
+  /// A partition may be unable to split for minutes, while a replica is copied. Its failure is
+  /// therefore reported only after the table's other splits have had their turn.
   private void execute(Table table) throws IOException {
+    @Nullable IOException failure = null;
     for (Partitioning each : table.partitionings()) {
       for (Split split : each.planned()) {
-        boolean isDone = partitions.split(split);
+        boolean isDone;
+        try {
+          isDone = partitions.split(split);
+        } catch (IOException e) {
+          failure = e;
+          continue;
+        }
         change(
             table,
             each,
@@ -123,6 +132,9 @@ public final class SplitCoordinator implements JobSource {
           tombstones.add(split.children());
         }
       }
+    }
+    if (failure != null) {
+      throw failure;
     }
   }
 
