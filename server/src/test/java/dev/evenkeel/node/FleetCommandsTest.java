@@ -80,6 +80,6 @@ class FleetCommandsTest extends NodeCommands {
   void textStatusSummarizesRegion() {
     assertThat(succeed("status", "--text", "--endpoint", endpoint()))
         .matches(
-            "(?s)region local is healthy\n  one node: .*\n  archive \\d+ s behind\n  a disaster now would lose all data.*\n  scrub: .*\n\nNODE .*");
+            "(?s)region local is available, but is not protected against a disaster\n  one node: .*\n  archive \\d+ s behind\n  a disaster now would lose all data.*\n  scrub: .*\n\nNODE .*");
   }
 }

@@ -123,6 +123,17 @@ class DisasterLossTest {
         .toList();
   }
 
+  @Test
+  void aNewEmptyClusterHasABoundAfterItsFirstUploads() {
+    calls.region.archiveAll(archive);
+    calls.region.archiveOptions(ArchiveOptions.DEFAULT);
+    calls.startRegion();
+
+    calls.sleep(HEALTHY_SECONDS_MAX * SECOND);
+
+    assertThat(announced()).hasSize(3);
+  }
+
   /// Loses all nodes, and checks that no process has announced less than the restore loses.
   ///
   /// @return the seconds since the earliest lost write was acknowledged

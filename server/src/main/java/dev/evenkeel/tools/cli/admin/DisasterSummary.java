@@ -42,6 +42,17 @@ record DisasterSummary(StatusReport status) {
         .map(DisasterSummary::describe);
   }
 
+  /// Returns the [#objection] as a phrase for the verdict.
+  Optional<String> caveat() {
+    return objection()
+        .map(_ ->
+            switch (disaster().loss()) {
+              case "everything" -> "is not protected against a disaster";
+              case "unknown" -> "is not known to be fully archived yet";
+              default -> "a scheduled table has no good backup";
+            });
+  }
+
   List<String> lines() {
     List<String> lines = new ArrayList<>(loss().stream().toList());
     backups().tables().stream().limit(TABLES_MAX).forEach(table -> lines.add(describe(table)));

@@ -10,12 +10,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Formats the cluster's status as a one-screen summary, with problems first.
+///
+/// The cluster's state covers only its replication groups. The first line must not say "healthy"
+/// above a warning about something else, so each such warning also records a caveat for it.
 final class StatusScreen {
   static final String NO_ARCHIVE =
       "WARNING: no archive, so losing two nodes can lose data for good (see --archive)";
@@ -27,6 +31,9 @@ final class StatusScreen {
   private final StatusReport status;
   private final List<String> lines = new ArrayList<>();
 
+  /// The reasons why an available cluster is not healthy. The first is shown.
+  private final List<String> caveats = new ArrayList<>();
+
   private StatusScreen(StatusReport status) {
     this.status = status;
   }
@@ -34,16 +41,30 @@ final class StatusScreen {
   static List<String> lines(StatusReport status) {
     StatusScreen screen = new StatusScreen(status);
     screen.write();
+    screen.lines.addFirst("region " + status.region() + " is " + screen.verdict());
     return screen.lines;
+  }
+
+  private String verdict() {
+    if (!status.isHealthy()) {
+      return status.state();
+    }
+    return caveats.isEmpty() ? "healthy" : "available, but " + caveats.getFirst();
+  }
+
+  private void warn(String caveat, String line) {
+    caveats.add(caveat);
+    lines.add("  " + line);
   }
 
   private void write() {
     DisasterSummary disaster = new DisasterSummary(status);
-    String healthy =
-        disaster.isArchiveImpaired() ? "available, but its archive needs attention" : "healthy";
-    lines.add(
-        "region " + status.region() + " is " + (status.isHealthy() ? healthy : status.state()));
-    status.problems().stream().limit(PROBLEMS_MAX).forEach(problem -> lines.add("  - " + problem));
+    if (disaster.isArchiveImpaired()) {
+      caveats.add("its archive needs attention");
+    }
+    status.problems().stream()
+        .limit(PROBLEMS_MAX)
+        .forEach(problem -> warn("needs attention", "- " + problem));
     more(status.problems().size() - PROBLEMS_MAX, "--json shows all");
 
     List<NodeList.Node> nodes = status.fleet();
@@ -52,11 +73,16 @@ final class StatusScreen {
     if (nodes.stream().anyMatch(node -> !node.isRouter() && !node.isUnreachable())) {
       archive(disaster);
     }
+    disaster.caveat().ifPresent(caveats::add);
     disaster.lines().forEach(line -> lines.add("  " + line));
     encryption();
-    settingWarnings(status).forEach(warning -> lines.add("  " + warning));
+    settingWarnings(status)
+        .forEach(warning -> warn("its processes have different settings", warning));
     scrub();
     globalTables();
+    if (nodes.stream().anyMatch(node -> Set.of("away", "full", "slow").contains(node.state()))) {
+      caveats.add("a node needs attention");
+    }
     lines.add("");
     lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
     List<JobList.Job> jobs = status.jobs().stream().filter(JobList.Job::isActive).toList();
@@ -91,7 +117,7 @@ final class StatusScreen {
       lines.add("  volume encryption is declared, not verified");
     }
     if (!encryption.warning().isEmpty()) {
-      lines.add("  warning: " + encryption.warning());
+      warn("its encryption needs attention", "warning: " + encryption.warning());
     }
   }
 
@@ -122,7 +148,7 @@ final class StatusScreen {
   private void archive(DisasterSummary disaster) {
     StatusReport.Archive archive = status.archive();
     if (archive.equals(StatusReport.Archive.NONE)) {
-      lines.add("  " + NO_ARCHIVE);
+      warn("has no archive", NO_ARCHIVE);
       return;
     }
 

@@ -21,9 +21,23 @@ const SHOWN = 3;
 /** @param {string[]} problems */
 const list = (problems) => html`<ul class="problems">${problems.map((text) => html`<li><${Message} text=${text} /></li>`)}</ul>`;
 
-/** @param {Polled} status */
-const stateOf = ({ result }) => (result?.state === 'sound' && result.disaster?.archiveImpaired ? ['Archive impaired', 'warn']
-  : STATES[result?.state] ?? ['Unknown', 'unknown']);
+/**
+ * The state covers only the replication groups, but "Healthy" must not appear beside a warning about something else.
+ * @type {[string, (status: any) => unknown][]}
+ */
+const CAVEATS = [
+  ['Archive impaired', ({ disaster }) => disaster?.archiveImpaired],
+  ['Needs attention', ({ problems, encryption }) => problems?.length > 0 || encryption?.warning],
+  ['No disaster protection', ({ disaster }) => disaster?.loss === 'everything'],
+  ['Archive unconfirmed', ({ disaster }) => disaster?.loss === 'unknown'],
+  ['Backup missing', ({ backups }) => backups?.missing > 0],
+];
+
+/** Returns the label and the tone of the verdict. @param {{ result?: any }} status */
+export function stateOf({ result }) {
+  const caveat = result?.state === 'sound' && CAVEATS.find(([, applies]) => applies(result));
+  return caveat ? [caveat[0], 'warn'] : STATES[result?.state] ?? ['Unknown', 'unknown'];
+}
 
 /** @param {{ status: Polled }} props */
 export function HealthBadge({ status }) {

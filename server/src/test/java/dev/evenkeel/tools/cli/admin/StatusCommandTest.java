@@ -93,10 +93,10 @@ class StatusCommandTest {
     // A larger cluster is summarized by zone.
     for (String nodes : List.of(fleet, String.join(",", fleet, fleet, fleet))) {
       out.reset();
-      String status = status("'fleet':[" + nodes + "]");
+      String status = status(ARCHIVE + ",'fleet':[" + nodes + "]");
       assertThat(run(List.of(status), "--text")).isZero();
       assertThat(out.toString(UTF_8))
-          .startsWith("region local is healthy")
+          .startsWith("region local is available, but a node needs attention")
           .contains("LEADERS", " up ", "draining", "disk full", "disk slow", "router")
           .containsPattern("unreachable +- +- +-");
     }
@@ -110,14 +110,16 @@ class StatusCommandTest {
           """
           'disaster':{'loss':'bounded','lossSeconds':4,'archiveImpaired':false} | healthy | at most 4 seconds | 0
           'disaster':{'loss':'','archiveImpaired':true},'problems':['it is full'] | available, but | it is full | 1
-          'disaster':{'loss':'everything','archiveImpaired':false} | healthy | lose all data | 1
-          'disaster':{'loss':'unknown','archiveImpaired':false} | healthy | lose whole tables | 1
+          'disaster':{'loss':'everything','archiveImpaired':false} | available, but is not protected | lose all data | 1
+          'disaster':{'loss':'unknown','archiveImpaired':false} | available, but is not known to be fully archived | lose whole tables | 1
           'backups':{'scheduled':1,'missing':0,'tables':[{'table':'a','ageSeconds':3725}]} | healthy | 1 hour 2 minutes ago | 0
-          'backups':{'scheduled':1,'missing':0,'tables':[{'table':'a'}]} | healthy | a has no good backup | 1
+          'backups':{'scheduled':1,'missing':0,'tables':[{'table':'a'}]} | available, but a scheduled table | a has no good backup | 1
+          'problems':['a clock is wrong'] | available, but needs attention | a clock is wrong | 1
+          'encryption':{'archiveKey':'','volumesDeclared':false,'warning':'no key'} | available, but its encryption | no key | 0
           """)
-  void onlyStrictFailsBecauseOfTheArchiveOrBackups(
+  void warningsChangeTheVerdictButOnlyTheExitStatusOfStrict(
       String members, String verdict, String line, int strictStatus) throws Exception {
-    List<String> status = List.of(status("'region':'r'," + members));
+    List<String> status = List.of(status(ARCHIVE + ",'region':'r'," + members));
 
     assertThat(run(status, "--text")).isZero();
     assertThat(out.toString(UTF_8)).startsWith("region r is " + verdict).contains(line);

@@ -41,7 +41,8 @@ class StatusScreenTest {
       throws Exception {
     String json =
         GoldenResponsesTest.status(
-            "'encryption':{'archiveKey':'ab','volumesDeclared':false,'warning':''},"
+            "'archive':{'behindSeconds':0},"
+                + "'encryption':{'archiveKey':'ab','volumesDeclared':false,'warning':''},"
                 + "'settings':{'compared':3,'unknown':%s,'differences':%s}"
                     .formatted(unknown, differences));
     Fields status = new Fields("test", Responses.members(JsonText.parse(json)));
@@ -49,7 +50,8 @@ class StatusScreenTest {
     List<String> lines = StatusScreen.lines(status.as(StatusReport.class));
 
     assertThat(lines).contains("  new archive objects are encrypted with " + end);
-    assertThat(lines.getFirst()).endsWith("is healthy");
+    assertThat(lines.getFirst())
+        .endsWith(differences.equals("[]") ? "is healthy" : "have different settings");
     assertThat(lines)
         .filteredOn(line -> line.contains("active-encryption-key differs on node 2"))
         .hasSize(differences.equals("[]") ? 0 : 1);
