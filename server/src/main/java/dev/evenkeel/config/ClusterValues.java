@@ -2,6 +2,7 @@ package dev.evenkeel.config;
 
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.Partitioning;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,6 +31,19 @@ final class ClusterValues {
               + " different regions");
     }
     return names;
+  }
+
+  /// A restart takes up to about a minute. A shorter wait would seem to cover it, but would copy
+  /// the node's replicas each time.
+  static Duration rebuildAfter(SettingValue value) throws CommandException {
+    Duration wait = value.durationUpTo(7);
+    if (wait.isPositive() && wait.compareTo(Duration.ofMinutes(1)) < 0) {
+      throw CommandException.usage(
+          value.source()
+              + ": must be at least 1m, because a restart would otherwise copy the node's replicas;"
+              + " use 0 to rebuild without waiting");
+    }
+    return wait;
   }
 
   static int partitions(SettingValue value) throws CommandException {

@@ -186,8 +186,8 @@ public final class SettingKeys {
           "rebuild-after",
           "DURATION",
           "10m",
-          value -> value.durationUpTo(7),
-          "Time that a failed node has to return before its replicas are rebuilt on other nodes (default: {default}).");
+          ClusterValues::rebuildAfter,
+          "Time that a failed node has to return before its replicas are rebuilt on other nodes, from 1m to 7d; 0 rebuilds at once (default: {default}).");
 
   public static final SettingKey<Duration> SHARD_LIFETIME =
       define(
