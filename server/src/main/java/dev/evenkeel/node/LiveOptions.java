@@ -42,6 +42,8 @@ import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.autoadmin.table.RolloverDecision;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.model.RetentionLimits;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
@@ -50,8 +52,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The options that follow the cluster settings. Components call a supplier at each use.
 ///
@@ -96,6 +101,21 @@ public record LiveOptions(
         .withRebuildAfter(settings.follow(REBUILD_AFTER, own.rebuildAfter().get()));
   }
 
+  /// Returns the receivers of alarms, which a process needs before it has opened the [Database].
+  public static Supplier<AlarmReceivers> receivers(
+      LiveSettings settings,
+      @Nullable URI ownWebhook,
+      List<URI> ownAlertmanagers,
+      Function<URI, AlarmReceiver> webhookAt,
+      Function<URI, AlarmReceiver> alertmanagerAt) {
+    Supplier<Optional<URI>> webhook = settings.followOptional(ALARM_WEBHOOK, ownWebhook);
+    Supplier<List<URI>> alertmanagers = settings.follow(ALERTMANAGER, ownAlertmanagers);
+    return () ->
+        new AlarmReceivers(
+            webhook.get().map(webhookAt).orElse(null),
+            alertmanagers.get().stream().map(alertmanagerAt).toList());
+  }
+
   private static Supplier<ArchiveOptions> archive(
       LiveSettings settings, ArchiveOptions own, RetentionLimits limits) {
     Supplier<Duration> interval = settings.follow(ARCHIVE_INTERVAL, own.timing().archiveInterval());
@@ -115,14 +135,13 @@ public record LiveOptions(
             retention.get(),
             own.tableLabelsMax(),
             !noMitigation.get(),
-            own.webhook(),
-            own.alertmanagers(),
+            own.receivers(),
             slowRequest.get(),
             own.logThreshold());
   }
 
-  /// Compares the local settings that must agree. The cluster cannot store them: they are addresses
-  /// or may contain secrets, or a node needs them before it can read the stored values.
+  /// Compares the local settings that must agree. The cluster does not store them: they grant
+  /// access to other systems, or a node needs them before it can read the stored values.
   static void compareLocal(LiveSettings settings, Settings own, NodeEncryption encryption) {
     MonitoringSettings monitoring = own.monitoring();
     settings.compare(
@@ -149,14 +168,8 @@ public record LiveOptions(
     settings.compare(METRICS_TABLES_MAX, monitoring.tableLabelsMax());
     // A canary that stopped without its process would raise the alarm CanarySilent.
     settings.compare(NO_CANARY, !monitoring.runsCanary());
-    settings.compare(LOAD_BALANCER, sorted(monitoring.loadBalancers()));
-    settings.compare(ALARM_WEBHOOK, monitoring.webhook());
-    settings.compare(ALERTMANAGER, sorted(monitoring.alertmanagers()));
+    settings.compare(LOAD_BALANCER, monitoring.loadBalancers());
     settings.compare(OTLP_ENDPOINT, monitoring.otlpEndpoint());
     settings.compare(OTLP_TRACES, monitoring.tracedShare());
-  }
-
-  private static List<URI> sorted(List<URI> urls) {
-    return urls.stream().sorted().toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.message.SettingsMessage.Value;
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
@@ -12,15 +13,20 @@ import dev.evenkeel.config.SiteSettings;
 import dev.evenkeel.control.settings.ProcessSettings;
 import dev.evenkeel.control.settings.ProcessSettings.Own;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.node.directory.ReceiverFile;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,14 +51,18 @@ public final class LiveSettings implements ProcessSettings {
 
   private volatile Map<String, String> stored = Map.of();
 
+  private volatile Consumer<Map<String, String>> copy = _ -> {};
+
   /// The current value of a cluster setting. Reading it costs one volatile read.
   private final class Live<T> implements Supplier<T> {
-    private final SettingKey<T> key;
+    private final SettingKey<?> key;
+    private final SettingKey.Parser<T> parser;
     private final T own;
     private volatile InForce<T> current;
 
-    Live(SettingKey<T> key, T own) {
+    Live(SettingKey<?> key, SettingKey.Parser<T> parser, T own) {
       this.key = key;
+      this.parser = parser;
       this.own = own;
       this.current = new InForce<>(own, describe(key, own));
     }
@@ -68,7 +78,9 @@ public final class LiveSettings implements ProcessSettings {
       InForce<T> next = new InForce<>(own, describe(key, own));
       try {
         if (text != null) {
-          next = new InForce<>(parse(text), new Own(text, CLUSTER));
+          next =
+              new InForce<>(
+                  parse(text), new Own(SettingStore.withoutSecrets(key.name(), text), CLUSTER));
         }
       } catch (CommandException e) {
         LOGGER.log(System.Logger.Level.WARNING, "ignoring the stored setting " + e.getMessage());
@@ -88,7 +100,7 @@ public final class LiveSettings implements ProcessSettings {
     }
 
     T parse(String text) throws CommandException {
-      return key.parser().parse(new SettingValue(key.name(), text));
+      return parser.parse(new SettingValue(key.name(), text));
     }
   }
 
@@ -104,9 +116,21 @@ public final class LiveSettings implements ProcessSettings {
   /// The stored values are read as soon as the cluster has a quorum, and before the [Database]
   /// starts any component. Only a storage node runs earlier, and sees its own value until then.
   <T> Supplier<T> follow(SettingKey<T> key, T own) {
+    return follow(key, key.parser(), own);
+  }
+
+  /// Like [#follow], for a setting that can be unset. Storing an empty value unsets it.
+  <T> Supplier<Optional<T>> followOptional(SettingKey<T> key, @Nullable T own) {
+    return follow(
+        key,
+        text -> text.value().isEmpty() ? Optional.empty() : Optional.of(key.parser().parse(text)),
+        Optional.ofNullable(own));
+  }
+
+  private <T> Supplier<T> follow(SettingKey<?> key, SettingKey.Parser<T> parser, T own) {
     lock.lock();
     try {
-      Live<T> live = new Live<>(key, own);
+      Live<T> live = new Live<>(key, parser, own);
       live.apply(stored.get(key.name()));
       followed.put(key.name(), live);
       return live;
@@ -140,6 +164,12 @@ public final class LiveSettings implements ProcessSettings {
         });
   }
 
+  /// Uses the receivers in the file until the stored values have been read, and keeps it current.
+  void keepReceiversIn(ReceiverFile file) {
+    apply(file.read());
+    copy = file::save;
+  }
+
   /// Takes over the values that the cluster stores.
   void apply(Map<String, String> next) {
     lock.lock();
@@ -150,6 +180,7 @@ public final class LiveSettings implements ProcessSettings {
         }
       });
       stored = next;
+      copy.accept(next);
     } finally {
       lock.unlock();
     }
@@ -157,7 +188,9 @@ public final class LiveSettings implements ProcessSettings {
 
   @Override
   public Map<String, String> stored() {
-    return stored;
+    Map<String, String> shown = new TreeMap<>(stored);
+    shown.replaceAll(SettingStore::withoutSecrets);
+    return shown;
   }
 
   @Override
@@ -226,7 +259,15 @@ public final class LiveSettings implements ProcessSettings {
   }
 
   private static Value value(int node, String name, Own shown, @Nullable Object value) {
-    String digest = UUID.nameUUIDFromBytes(String.valueOf(value).getBytes(UTF_8)).toString();
+    // The order of URLs has no effect.
+    String text =
+        switch (value) {
+          case Optional<?> optional -> optional.map(Object::toString).orElse("null");
+          case List<?> urls when urls.stream().allMatch(URI.class::isInstance) ->
+              urls.stream().map(URI.class::cast).sorted().toList().toString();
+          case null, default -> String.valueOf(value);
+        };
+    String digest = UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
     return new Value(node, name, shown.text(), shown.source(), digest);
   }
 }

@@ -7,7 +7,7 @@ import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.monitoring.AlarmKind;
-import dev.evenkeel.data.monitoring.AlarmReceiver;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,17 +60,23 @@ record MonitoringWiring(
   private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(30);
   private static final int FREE_PERCENT_MIN = 10;
 
-  static MonitoringOptions options(Settings settings) {
+  static Supplier<AlarmReceivers> receivers(Settings settings, LiveSettings live) {
+    return LiveOptions.receivers(
+        live,
+        settings.monitoring().webhook(),
+        settings.monitoring().alertmanagers(),
+        url -> new Webhook(url, settings.region()),
+        url -> new Alertmanager(url, settings.region()));
+  }
+
+  static MonitoringOptions options(Settings settings, Supplier<AlarmReceivers> receivers) {
     MonitoringSettings own = settings.monitoring();
     return new MonitoringOptions(
         new BudgetRules(own.target(), own.latencyTarget()),
         own.retention(),
         own.tableLabelsMax(),
         own.mitigates(),
-        own.webhook() == null ? null : new Webhook(own.webhook(), settings.region()),
-        own.alertmanagers().stream()
-            .<AlarmReceiver>map(url -> new Alertmanager(url, settings.region()))
-            .toList(),
+        receivers,
         own.slowRequest(),
         Logs.THRESHOLD);
   }

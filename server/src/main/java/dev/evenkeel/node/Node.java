@@ -15,6 +15,7 @@ import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.RetentionLimits;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
@@ -30,6 +31,7 @@ import dev.evenkeel.node.diagnostics.Diagnostics;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.DirectoryStart;
 import dev.evenkeel.node.directory.PendingRestore;
+import dev.evenkeel.node.directory.ReceiverFile;
 import dev.evenkeel.node.topology.MultiProcessTopology;
 import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
@@ -69,6 +71,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A running node. Opens its components from the bottom up.
@@ -84,6 +87,7 @@ final class Node implements Launcher.Running {
   private final Settings settings;
   private final NodeEncryption encryption;
   private final LiveSettings live;
+  private final Supplier<AlarmReceivers> receivers;
   private final StorageOptions storage;
 
   /// Null unless the process runs several regions.
@@ -127,6 +131,7 @@ final class Node implements Launcher.Running {
     this.live = new LiveSettings(settings.shown());
     this.storage = LiveOptions.storage(live, ArchiveWiring.storage(settings));
 
+    this.receivers = MonitoringWiring.receivers(settings, live);
     LiveOptions.compareLocal(live, settings, encryption);
   }
 
@@ -211,8 +216,7 @@ final class Node implements Launcher.Running {
     tls = openTls();
     AccessKeys accessKeys = openKeys();
     Topology topology = topology(directory, start);
-    StartupWatch watch = lifecycle.add(new StartupWatch(settings, topology, telemetry));
-    watch.start();
+    StartupWatch watch = startWatch(locked, topology);
     Diagnostics diagnostics = new Diagnostics(settings, telemetry, topology.zones(), accessKeys);
     // A cluster member may wait a long time for a quorum and must pass liveness probes meanwhile. A
     // single process opens its port last, because scripts wait for the port.
@@ -261,6 +265,16 @@ final class Node implements Launcher.Running {
     watch.started();
     keyTasks.start(runner, archivedKeys, encrypted);
     finishStart(database, opened, runner, objects, warmsUp);
+  }
+
+  private StartupWatch startWatch(@Nullable DataDirectory locked, Topology topology) {
+    if (locked != null) {
+      live.keepReceiversIn(new ReceiverFile(locked.path()));
+    }
+    StartupWatch watch =
+        lifecycle.add(new StartupWatch(settings, receivers.get(), topology, telemetry));
+    watch.start();
+    return watch;
   }
 
   private AccessRules checkAccess(InetSocketAddress bind, Path directory, boolean isRestoring)
@@ -546,7 +560,7 @@ final class Node implements Launcher.Running {
             settings.isConfigured(SettingKeys.SCRUB_MAX),
             ScrubOptions.POLL_INTERVAL),
         opened.repairs(),
-        MonitoringWiring.options(settings),
+        MonitoringWiring.options(settings, receivers),
         iam,
         globalOptions(agreedTime(opened)),
         triggers,

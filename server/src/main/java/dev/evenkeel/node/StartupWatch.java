@@ -2,8 +2,8 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.monitoring.AlarmKind;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -34,14 +34,15 @@ final class StartupWatch implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean hasStarted;
 
-  StartupWatch(Settings settings, Topology topology, Telemetry telemetry) {
-    MonitoringOptions options = MonitoringWiring.options(settings);
+  StartupWatch(
+      Settings settings, AlarmReceivers receivers, Topology topology, Telemetry telemetry) {
     @Nullable MemberSettings member = settings.member();
     int node = member == null ? 1 : member.number();
     this.topology = topology;
     this.telemetry = telemetry;
     this.process = (settings.isRouterOnly() ? "router " : "node ") + node;
-    this.alarm = new OutageAlarm(options.webhook(), options.alertmanagers(), StartupWatch::warn);
+    this.alarm =
+        new OutageAlarm(receivers.webhook(), receivers.alertmanagers(), StartupWatch::warn);
     this.exporter = MonitoringWiring.exporter(settings, node);
   }
 

@@ -8,6 +8,7 @@ import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.wal.SegmentSamples;
 import dev.evenkeel.frontend.auth.KeySamples;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.directory.ReceiverFile;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.CrashGuard;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /// Decodes the files of a data directory, other than those that RocksDB writes.
@@ -32,6 +34,7 @@ final class FileSamples {
             yield new Decoded(roster).writesText(text, roster::toString);
           }
           case "evenkeel.format", "cluster" -> identity(name, bytes);
+          case "alarm-receivers" -> receivers(name, bytes);
           case CrashGuard.FILE -> new Decoded(text).writesText(text, () -> text);
           case "master.key" -> KeySamples.masterKey(bytes);
           case "access-keys.json" -> KeySamples.file(bytes);
@@ -59,6 +62,21 @@ final class FileSamples {
           Files.delete(each);
         }
       }
+      Files.delete(path);
+    }
+  }
+
+  private static Decoded receivers(String name, byte[] bytes) throws IOException {
+    Path path = Files.createTempDirectory("golden");
+    Path file = Files.write(path.resolve(name), bytes);
+    try {
+      SortedMap<String, String> values = new ReceiverFile(path).read();
+      Files.delete(file);
+      new ReceiverFile(path).save(values);
+      byte[] saved = Files.readAllBytes(file);
+      return new Decoded(values).writes(bytes, () -> saved);
+    } finally {
+      Files.deleteIfExists(file);
       Files.delete(path);
     }
   }

@@ -123,8 +123,11 @@ class AccessLifecycleTest {
   void aChangeOfASettingIsAuditedWithBothValuesAndSurvivesARestart() throws Exception {
     try (KeyedNode node = new KeyedNode(directory, "tables-max=7")) {
       assertThat(node.run(node.root(), "config", "set", "tables-max", "9").status()).isZero();
-      assertThat(node.run(node.root(), "config", "set", "alarm-webhook", "http://private").status())
+      assertThat(node.run(node.root(), "config", "set", "otlp-endpoint", "http://private").status())
           .isOne();
+      String webhook = "http://user:secret@127.0.0.1:1/secret";
+      assertThat(node.run(node.root(), "config", "set", "alarm-webhook", webhook).status())
+          .isZero();
       node.restart();
       assertThat(node.run(node.root(), "config", "reset", "tables-max").status()).isZero();
 
@@ -133,7 +136,8 @@ class AccessLifecycleTest {
           .map(line -> line.replaceAll(".*\"parameters\":", "").replace("\"", ""))
           .containsExactly(
               "{Name:tables-max,Value:9,OldValue:7,OldSource:flag,Source:cluster}}",
-              "{Name:alarm-webhook,Value:null}}",
+              "{Name:otlp-endpoint,Value:null}}",
+              "{Name:alarm-webhook,Value:http://127.0.0.1:1,OldValue:,OldSource:default,Source:cluster}}",
               "{Name:tables-max,OldValue:9,OldSource:cluster,Value:7,Source:flag}}");
     }
   }

@@ -2,11 +2,15 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.config.ExitCodes;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,12 +41,47 @@ class ConfigCommandTest extends NodeCommands {
         "scrub-interval",
         "soon");
     assertRejected(1, "rebuild-after: must be at most 7d", "config", "set", "rebuild-after", "8d");
+    assertThat(run("config", "set", "rebuild-after", "1s")).isEqualTo(1);
+    assertThat(errors()).contains("rebuild-after: must be at least 1m");
+    assertThat(run("config", "set", "alertmanager", "ftp://secret@localhost")).isEqualTo(1);
+    assertThat(errors()).contains("expected a URL").doesNotContain("secret");
     assertThat(run("config", "set", "archive", "file:/tmp")).isEqualTo(1);
     assertThat(errors()).contains("'archive' is not a cluster setting");
     assertThat(run("config", "reset", "archive")).isEqualTo(1);
     assertThat(run("config", "get", "table-max")).isEqualTo(ExitCodes.NOT_FOUND);
     assertThat(errors()).contains("did you mean 'tables-max'?");
     assertThat(succeed("config", "list", "--json")).doesNotContain("'stored'");
+  }
+
+  @Test
+  void aStoredAlertmanagerGetsThePagesAndItsSecretsAreNeverShown() throws IOException {
+    List<String> requests = new CopyOnWriteArrayList<>();
+    HttpServer receiver =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    receiver.createContext(
+        "/",
+        exchange -> {
+          requests.add(exchange.getRequestURI().getPath());
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    receiver.start();
+    try {
+      String host = "127.0.0.1:" + receiver.getAddress().getPort();
+      String set = succeed("config", "set", "alertmanager", "http://u:secret@" + host + "/secret");
+      succeed("alarms", "test");
+
+      assertThat(requests).contains("/secret/api/v2/alerts");
+      assertThat(
+              List.of(
+                  set,
+                  succeed("config", "list", "--json"),
+                  succeed("config", "reset", "alertmanager")))
+          .allSatisfy(output ->
+              assertThat(output).contains("'http://" + host + "'").doesNotContain("secret"));
+    } finally {
+      receiver.stop(0);
+    }
   }
 
   @Test

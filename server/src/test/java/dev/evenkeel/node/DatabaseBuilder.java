@@ -10,6 +10,7 @@ import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
 import dev.evenkeel.engine.rpc.LocalMessenger;
@@ -157,8 +158,7 @@ public final class DatabaseBuilder {
         history,
         100,
         true,
-        webhook,
-        List.of(),
+        () -> new AlarmReceivers(webhook, List.of()),
         Duration.ofMillis(100),
         new LogThreshold(_ -> {}));
   }

@@ -8,9 +8,11 @@ import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -335,7 +338,7 @@ public final class ZonedNode {
         .withCrashPauses(region.crashPauses)
         .withVectors(region.vectorLimits())
         .withKeys(region.keys())
-        .withMonitoring(region.monitoring())
+        .withMonitoring(monitoring(settings))
         .withAffiliation(affiliation)
         .withTriggers(
             region
@@ -345,6 +348,22 @@ public final class ZonedNode {
         .withProtection(region.encryption.apply(number), environment.clock(), region.restoreSources)
         .withArchive(archive, region.archived(), ScratchStore::inMemory)
         .options();
+  }
+
+  /// The region's own receivers have no address, and apply while the cluster stores none.
+  private MonitoringOptions monitoring(LiveSettings settings) {
+    MonitoringOptions own = region.monitoring();
+    Supplier<AlarmReceivers> stored =
+        LiveOptions.receivers(settings, null, List.of(), region.receiverAt, region.receiverAt);
+    AlarmReceivers none = new AlarmReceivers(null, List.of());
+    return new MonitoringOptions(
+        own.rules(),
+        own.retention(),
+        own.tableLabelsMax(),
+        own.mitigates(),
+        () -> stored.get().equals(none) ? own.receivers().get() : stored.get(),
+        own.slowRequest(),
+        own.logThreshold());
   }
 
   /// Like [ZonedRegion#whenReceived], but for this node only. Stays in effect until it is called

@@ -9,6 +9,7 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.auth.AccessKeys;
@@ -29,6 +30,7 @@ import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,6 +140,9 @@ public final class ZonedRegion implements FaultTarget {
 
   /// Whether processes run all [StartGuards]. Takes effect when a node next starts.
   public boolean hasStartGuards;
+
+  /// Returns the receiver of alarms at an address that the cluster stores.
+  public Function<URI, AlarmReceiver> receiverAt = _ -> _ -> {};
 
   /// Null for the default.
   public @Nullable Duration shardLifetime;

@@ -7,6 +7,9 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the values of the cluster settings in the system item `settings`, from cluster version 6
@@ -19,6 +22,9 @@ public final class SettingStore {
   private static final SystemRecord.Codec<SortedMap<String, String>> CODEC =
       new SystemRecord.Codec<>(
           values -> new ItemFields().putTexts("values", values), item -> item.texts("values"));
+
+  /// Captures the scheme, and the host with its port.
+  private static final Pattern ORIGIN = Pattern.compile("(https?://)(?:[^/?#]*@)?([^/?#]*)");
 
   private final SystemRecord<SortedMap<String, String>> record;
   private final Consumer<SortedMap<String, String>> listener;
@@ -41,6 +47,25 @@ public final class SettingStore {
   /// Returns the values that a system table holds, by name.
   public static SortedMap<String, String> in(SystemTable items) {
     return new SystemRecord<>(items, KEY, CODEC).getOrElse(new TreeMap<>());
+  }
+
+  /// Whether a setting's value consists of URLs, which may contain secrets.
+  public static boolean holdsUrls(String name) {
+    return name.equals("alarm-webhook") || name.equals("alertmanager");
+  }
+
+  /// Returns a stored value for a response or a log. Any part of a URL but its origin may be a
+  /// secret.
+  public static String withoutSecrets(String name, String value) {
+    if (!holdsUrls(name)) {
+      return value;
+    }
+    // A webhook is a single URL, in which a comma separates nothing.
+    return Stream.of(value.split(",", name.equals("alertmanager") ? -1 : 1))
+        .filter(url -> !url.isBlank())
+        .map(url -> ORIGIN.matcher(url.strip()))
+        .map(url -> url.lookingAt() ? url.group(1) + url.group(2) : "(invalid URL)")
+        .collect(Collectors.joining(","));
   }
 
   /// Returns the task that follows the changes of other processes.

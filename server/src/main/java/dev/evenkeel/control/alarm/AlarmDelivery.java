@@ -2,15 +2,21 @@ package dev.evenkeel.control.alarm;
 
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -33,13 +39,38 @@ public record AlarmDelivery(
 
   private static final Duration ALERTMANAGER_PATIENCE = Duration.ofMinutes(15);
 
+  /// Starts the tasks. The receivers can change at any time, so a task looks up its receiver in
+  /// each run, and idles while there is none. Most processes never have one, and start no such
+  /// task.
+  public void start(TaskRunner runner, Supplier<AlarmReceivers> receivers) {
+    AtomicBoolean hasWebhookTask = new AtomicBoolean();
+    AtomicInteger alertmanagerTasks = new AtomicInteger();
+    runner.start(
+        BackgroundTask.every(
+            "alarm-receivers",
+            POLL_INTERVAL,
+            () -> {
+              AlarmReceivers now = receivers.get();
+              if (now.webhook() != null && !hasWebhookTask.getAndSet(true)) {
+                runner.start(toWebhook(receivers));
+              }
+              while (alertmanagerTasks.get() < now.alertmanagers().size()) {
+                runner.start(toAlertmanager(alertmanagerTasks.getAndIncrement(), receivers));
+              }
+            }));
+  }
+
   /// Sends each alarm once when it is raised and once when it is resolved. A monitor that fails
   /// right after a delivery can cause a duplicate.
-  public BackgroundTask toWebhook(AlarmReceiver webhook) {
+  private BackgroundTask toWebhook(Supplier<AlarmReceivers> receivers) {
     return BackgroundTask.every(
         "alarm-webhook",
         POLL_INTERVAL,
         () -> {
+          @Nullable AlarmReceiver webhook = receivers.get().webhook();
+          if (webhook == null) {
+            return;
+          }
           for (Alarm alarm : due(WEBHOOK_PATIENCE, List.of())) {
             if (!alarm.isDelivered()) {
               webhook.send(List.of(alarm));
@@ -54,10 +85,12 @@ public record AlarmDelivery(
 
   /// Sends all current alarms after each change, and once a minute.
   ///
-  /// @param number distinguishes the tasks of several instances
-  public BackgroundTask toAlertmanager(int number, AlarmReceiver alertmanager) {
+  /// @param index the instance's position in the list
+  private BackgroundTask toAlertmanager(int index, Supplier<AlarmReceivers> receivers) {
     return BackgroundTask.every(
-        "alarm-alertmanager-" + number, POLL_INTERVAL, new Repeater(this, alertmanager));
+        "alarm-alertmanager-" + (index + 1),
+        POLL_INTERVAL,
+        new Repeater(this, () -> receivers.get().alertmanagers().stream().skip(index).findFirst()));
   }
 
   /// @param sent the alarms that the receiver already has, which it is too late to inhibit
@@ -96,17 +129,26 @@ public record AlarmDelivery(
 
   private static final class Repeater implements BackgroundTask.Body {
     private final AlarmDelivery delivery;
-    private final AlarmReceiver receiver;
+    private final Supplier<Optional<AlarmReceiver>> configured;
+    private @Nullable AlarmReceiver previous;
     private List<Alarm> sent = List.of();
     private long sentMillis;
 
-    Repeater(AlarmDelivery delivery, AlarmReceiver receiver) {
+    Repeater(AlarmDelivery delivery, Supplier<Optional<AlarmReceiver>> configured) {
       this.delivery = delivery;
-      this.receiver = receiver;
+      this.configured = configured;
     }
 
     @Override
     public void runOnce() throws IOException {
+      @Nullable AlarmReceiver receiver = configured.get().orElse(null);
+      if (!Objects.equals(receiver, previous)) {
+        previous = receiver;
+        sent = List.of();
+      }
+      if (receiver == null) {
+        return;
+      }
       List<Alarm> due = delivery.due(ALERTMANAGER_PATIENCE, sent);
       long now = delivery.time.monotonicMillis();
       boolean isRecent = now - sentMillis < REPEAT_MILLIS;

@@ -164,7 +164,8 @@ public final class RegionRestorer {
     return stored.isEmpty()
         ? ""
         : stored.entrySet().stream()
-            .map(each -> each.getKey() + "=" + each.getValue())
+            .map(each ->
+                each.getKey() + "=" + SettingStore.withoutSecrets(each.getKey(), each.getValue()))
             .collect(
                 Collectors.joining(
                     " ",

@@ -11,6 +11,7 @@ import dev.evenkeel.control.availability.LiveReports;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.monitoring.Alarm;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.data.monitoring.Series;
@@ -139,13 +140,11 @@ final class Monitor {
       }
       case AvailabilityMessage.SendTestAlarm() -> {
         int node = NodeIdentity.node(nodes.self());
+        AlarmReceivers receivers = options.get().receivers().get();
         return new AvailabilityMessage.TestAlarmSent(
             node,
             TestDelivery.toAll(
-                options.get().webhook(),
-                options.get().alertmanagers(),
-                "node " + node,
-                time.wallMillis()));
+                receivers.webhook(), receivers.alertmanagers(), "node " + node, time.wallMillis()));
       }
       case AvailabilityMessage.Received _,
           AvailabilityMessage.CurrentLogLevel _,

@@ -29,7 +29,6 @@ import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.monitoring.ActivityCounters;
 import dev.evenkeel.data.monitoring.AlarmKind;
-import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.frontend.api.Arns;
@@ -186,13 +185,7 @@ public final class Monitoring implements AutoCloseable {
     runner.start(task("canary-table", this::maintainCanaryTable));
     AlarmDelivery delivery =
         new AlarmDelivery(book, monitor::isEvaluating, monitor::pending, region.peers().time());
-    Optional.ofNullable(setup.options.get().webhook())
-        .map(delivery::toWebhook)
-        .ifPresent(runner::start);
-    List<AlarmReceiver> alertmanagers = setup.options.get().alertmanagers();
-    for (int i = 0; i < alertmanagers.size(); i++) {
-      runner.start(delivery.toAlertmanager(i + 1, alertmanagers.get(i)));
-    }
+    delivery.start(runner, setup.options.get().receivers());
   }
 
   private void storeAlarms() {

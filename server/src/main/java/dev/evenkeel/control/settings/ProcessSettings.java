@@ -17,7 +17,7 @@ public interface ProcessSettings {
   /// @param node the number of this process
   List<Value> values(int node);
 
-  /// Returns the stored values that this process has last read, by name.
+  /// Returns the stored values that this process has last read, by name and without secrets.
   Map<String, String> stored();
 
   /// Returns the value that applies while none is stored, or null if this is not a cluster setting.

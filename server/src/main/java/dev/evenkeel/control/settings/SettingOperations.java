@@ -31,8 +31,7 @@ public record SettingOperations(
   private static final Structure.Builder SET = Structure.of("SetSettingInput");
   private static final Member<String> SET_NAME = SET.required("Name", Shape.string(1, 64));
 
-  /// A rejected value may be a secret that was meant for a local setting, so the audit log records
-  /// only a value that was stored.
+  /// A value may contain a secret, so the audit log records only what the response shows of it.
   private static final Member<String> VALUE =
       SET.required("Value", Shape.string(0, 1_024)).sensitive();
 
@@ -68,7 +67,9 @@ public record SettingOperations(
 
   private SettingList.Change set(String name, String value) {
     local.validate(name, value, zones.zones().values());
-    version.require(Feature.CLUSTER_SETTINGS);
+    // A process of release 0.6.0 would keep its own receivers, and would show the whole URLs.
+    version.require(
+        SettingStore.holdsUrls(name) ? Feature.STORED_RECEIVERS : Feature.CLUSTER_SETTINGS);
     return change(name, store.put(name, value), value);
   }
 
@@ -86,9 +87,9 @@ public record SettingOperations(
     Own own = Objects.requireNonNullElse(local.own(name), new Own("", "default"));
     return new SettingList.Change(
         name,
-        before == null ? own.text() : before,
+        before == null ? own.text() : SettingStore.withoutSecrets(name, before),
         before == null ? own.source() : ProcessSettings.CLUSTER,
-        after == null ? own.text() : after,
+        after == null ? own.text() : SettingStore.withoutSecrets(name, after),
         after == null ? own.source() : ProcessSettings.CLUSTER);
   }
 }

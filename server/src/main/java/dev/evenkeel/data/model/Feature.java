@@ -49,7 +49,8 @@ public enum Feature {
   KINESIS_DESTINATIONS(6, "Kinesis destinations, and queues as failure destinations"),
   BULK_PUTS(6, "bulk puts"),
   SHARD_ROLLOVER(6, "shards that roll over, and unique sequence numbers"),
-  LAMBDA_BASIC_POLICY(6, "the policy AWSLambdaBasicExecutionRole");
+  LAMBDA_BASIC_POLICY(6, "the policy AWSLambdaBasicExecutionRole"),
+  STORED_RECEIVERS(7, "storing alarm receivers as cluster settings");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

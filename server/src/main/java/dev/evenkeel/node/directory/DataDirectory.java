@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 /// evenkeel.format   the cluster version that a release must support to open the directory;
 ///                   releases before version 3 know only format 1
 /// cluster           the [ClusterIdentity]: its stage and ID; missing before version 3
+/// alarm-receivers   see [ReceiverFile]
 /// place             see `Place`
 /// restore-request   see [PendingRestore]
 /// reset             present while a reset deletes the data
@@ -55,7 +56,8 @@ public final class DataDirectory implements AutoCloseable {
 
   /// What a reset deletes. The access keys, the audit log, buckets and unknown files stay.
   private static final Pattern CLUSTER_DATA =
-      Pattern.compile("cluster|nodes?|log|store|zone-[a-c]|archive|evidence|damaged([-.].+)?");
+      Pattern.compile(
+          "cluster|alarm-receivers|nodes?|log|store|zone-[a-c]|archive|evidence|damaged([-.].+)?");
 
   private static final String FORMAT = "evenkeel data directory, format ";
   private static final int FIRST_FORMAT = 1;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.message.ArchiveProgress;
 import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.monitoring.Alarm;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.platform.encryption.EncryptionKey;
@@ -19,12 +21,15 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.tools.client.Responses;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -144,6 +149,54 @@ class ClusterSettingsTest {
       assertThat(calls.once(process, "DescribeAvailability", "{}").body())
           .contains("\"target\":95.0000", "\"history\":\"on\"");
     }
+  }
+
+  /// Records the alarms that it accepts, as `host name`.
+  private record Receiver(URI url, Set<String> received) implements AlarmReceiver {
+    @Override
+    public void send(List<Alarm> alarms) {
+      alarms.forEach(alarm -> received.add(url.getHost() + " " + alarm.symptom().name()));
+    }
+  }
+
+  @Test
+  void alarmsFollowTheStoredReceiversWithoutARestart() {
+    Set<String> received = new TreeSet<>();
+    region.receiverAt = url -> new Receiver(url, received);
+    calls.startRegion();
+    set("alertmanager", "http://old.test");
+    set("alarm-webhook", "http://hook.test/secret");
+    region.machines().getLast().store().full(true);
+    calls.create("tab");
+    calls.sleep(60 * SECOND);
+    calls.await(() -> received.containsAll(List.of("old.test DiskFull", "hook.test DiskFull")));
+
+    set("alertmanager", "http://first.test, http://second.test");
+    calls.sleep(3 * SECOND);
+    assertThat(received).contains("first.test DiskFull", "second.test DiskFull");
+
+    set("alertmanager", "http://second.test");
+    set("alarm-webhook", "");
+    received.clear();
+    region.machines().getLast().store().full(false);
+    calls.await(() -> !received.isEmpty());
+    calls.sleep(5 * SECOND);
+    assertThat(received).allMatch(each -> each.startsWith("second.test"));
+  }
+
+  @Test
+  void receiversAreStoredOnlyAfterTheUpgradeIsFinalized() {
+    region.nodes().forEach(node -> node.runVersion(Feature.STORED_RECEIVERS.version() - 1));
+    calls.startRegion();
+    region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
+    calls.stopRegion();
+    calls.startRegion();
+
+    set("tables-max", "9");
+    assertThat(calls.once("SetSetting", "{'Name':'alertmanager','Value':'http://a.test'}").body())
+        .contains("evenkeel upgrade finalize");
+    calls.ok("FinalizeUpgrade", "{}");
+    set("alertmanager", "http://a.test");
   }
 
   @Test
