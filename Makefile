@@ -47,7 +47,7 @@ CONSOLE := console/screenshots.js console/test/everyday.test.js console/test/ser
   $(addprefix server/src/main/resources/dev/evenkeel/frontend/console/, \
     attributes.js cluster/disaster.js empty-dialog.js requests.js test-controls.js)
 PYTHON := clients/python/evenkeel packaging/wheel.py scripts/release-check
-RUFF := --no-cache --config clients/python/ruff.toml $(PYTHON) $(EXAMPLES)/pytest
+RUFF := --no-cache --config clients/python/ruff.toml $(PYTHON) $(EXAMPLES)/pytest conformance/src/test/samples
 NPM_BIN := clients/npm/node_modules/.bin
 # The platforms that `make dist` builds in addition to Linux x64.
 VARIANTS ?= portable linux-arm64

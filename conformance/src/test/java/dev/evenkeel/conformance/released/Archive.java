@@ -33,6 +33,11 @@ record Archive(Path file) {
     }
   }
 
+  /// Returns the archives of one form, from all releases.
+  static List<Archive> of(Form form) throws IOException {
+    return all().stream().filter(archive -> archive.form() == form).toList();
+  }
+
   Form form() {
     String name = file.getFileName().toString();
     return Form.valueOf(name.replace(SUFFIX, "").toUpperCase(Locale.ROOT));

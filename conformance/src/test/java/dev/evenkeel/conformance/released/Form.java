@@ -18,5 +18,17 @@ enum Form {
   /// One process with an encrypted archive, backups and a schedule instead of the usual tables.
   ENCRYPTED,
   /// Never started; contains only access keys.
-  KEYS
+  KEYS,
+  /// One process with access keys, cluster settings and a Kinesis destination.
+  CONFIGURED,
+  /// One process with expired data that is kept, and with a gap from a wrong clock.
+  RETAINED,
+  /// Three processes after a recovery from one survivor, and a former member.
+  RECOVERED,
+  /// Three processes after a recovery that was undone.
+  UNDONE,
+  /// Two regions in one process, one of which was put back and is still being refilled.
+  REFILLING,
+  /// Three processes that were upgraded from the release before, and never finalized.
+  UNFINALIZED
 }

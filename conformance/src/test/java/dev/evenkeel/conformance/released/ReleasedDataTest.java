@@ -7,8 +7,10 @@ import static dev.evenkeel.conformance.released.WrittenData.plain;
 import static dev.evenkeel.conformance.released.WrittenData.projected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.kit.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -63,12 +66,13 @@ final class ReleasedDataTest {
     return Archive.all().stream().filter(Archive::hasWrittenData);
   }
 
-  static Stream<Archive> keys() throws IOException {
-    return Archive.all().stream().filter(archive -> archive.form() == Form.KEYS);
+  static List<Archive> keys() throws IOException {
+    return Archive.of(Form.KEYS);
   }
 
   @ParameterizedTest
   @MethodSource("clusters")
+  @Execution(CONCURRENT)
   void clusterDataIsIntactAndUsable(Archive archive) throws Exception {
     Path directory = archive.unpack(home);
     if (archive.form() == Form.REGION) {
@@ -100,7 +104,7 @@ final class ReleasedDataTest {
 
   private static void assertVersionCanBeKept(Path directory) throws Exception {
     String released = Files.readString(directory.resolve(MARKER));
-    try (ReleasedRegion region = ReleasedRegion.startWith(directory, "keep-version=true");
+    try (ReleasedRegion region = ReleasedRegion.start(Form.REGION, directory, "keep-version=true");
         DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
       assertItems(ddb);
     }
@@ -212,14 +216,15 @@ final class ReleasedDataTest {
         .isEqualTo(plain(List.of(order(4, 99))));
     assertThat(records.getLast().userIdentity().type()).isEqualTo("Service");
     for (String index : List.of("by-status", "added")) {
-      while (scan(ddb, r -> r.tableName(ORDERS).indexName(index)).size() != orders().size() - 1) {
-        Thread.onSpinWait();
-      }
+      Await.until(
+          index + " drops the item",
+          () -> scan(ddb, r -> r.tableName(ORDERS).indexName(index)).size() == orders().size() - 1);
     }
   }
 
   @ParameterizedTest
   @MethodSource("keys")
+  @Execution(CONCURRENT)
   void accessKeysStillWork(Archive archive) throws Exception {
     Path directory = archive.unpack(home);
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
@@ -257,14 +262,19 @@ final class ReleasedDataTest {
       DynamoDbStreamsClient streams, List<String> iterators, int count) {
     List<Record> records = new ArrayList<>();
     Queue<String> next = new ArrayDeque<>(iterators);
-    while (records.size() < count) {
-      String from = next.remove();
-      GetRecordsResponse page = streams.getRecords(r -> r.shardIterator(from));
-      records.addAll(page.records());
-      if (page.nextShardIterator() != null) {
-        next.add(page.nextShardIterator());
-      }
-    }
+    Await.until(
+        count + " records arrive",
+        () -> {
+          for (int shards = next.size(); shards > 0; shards--) {
+            String from = next.remove();
+            GetRecordsResponse page = streams.getRecords(r -> r.shardIterator(from));
+            records.addAll(page.records());
+            if (page.nextShardIterator() != null) {
+              next.add(page.nextShardIterator());
+            }
+          }
+          return records.size() >= count;
+        });
     return records;
   }
 

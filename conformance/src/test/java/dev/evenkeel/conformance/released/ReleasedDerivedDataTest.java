@@ -2,6 +2,7 @@ package dev.evenkeel.conformance.released;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.kit.Await;
@@ -13,10 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,17 +34,19 @@ final class ReleasedDerivedDataTest {
 
   private final List<String> events = new CopyOnWriteArrayList<>();
 
-  static Stream<Archive> archives() throws IOException {
-    return Archive.all().stream().filter(archive -> archive.form() == Form.DERIVED);
+  static List<Archive> archives() throws IOException {
+    return Archive.of(Form.DERIVED);
   }
 
   @ParameterizedTest
   @MethodSource("archives")
+  @Execution(CONCURRENT)
   void vectorIndexAndTriggerStillWork(Archive archive) throws Exception {
     HttpServer function = startFunction();
     String setting = "functions=audit=http://127.0.0.1:" + function.getAddress().getPort() + "/";
-    try (ReleasedRegion server = ReleasedRegion.startWith(archive.unpack(home), setting)) {
-      AccessClient client = new AccessClient(server.endpoint(), "any", "any", "");
+    try (ReleasedRegion server =
+        ReleasedRegion.start(archive.form(), archive.unpack(home), setting)) {
+      AccessClient client = server.client();
       assertThat(nearest(client, 0, 100))
           .isEqualTo(
               IntStream.range(0, 100).filter(id -> id != 1).mapToObj(id -> "" + id).toList());

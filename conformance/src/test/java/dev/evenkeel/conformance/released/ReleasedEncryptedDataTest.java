@@ -1,6 +1,7 @@
 package dev.evenkeel.conformance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient;
@@ -8,10 +9,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,15 +25,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ReleasedEncryptedDataTest {
   @TempDir Path home;
 
-  static Stream<Archive> archives() throws IOException {
-    return Archive.all().stream().filter(archive -> archive.form() == Form.ENCRYPTED);
+  static List<Archive> archives() throws IOException {
+    return Archive.of(Form.ENCRYPTED);
   }
 
   @ParameterizedTest
   @MethodSource("archives")
+  @Execution(CONCURRENT)
   void backupsOfBothKeysAndTheScheduleAreIntact(Archive archive) throws Exception {
     try (ReleasedRegion server = ReleasedRegion.start(archive.form(), archive.unpack(home))) {
-      AccessClient client = new AccessClient(server.endpoint(), "any", "any", "");
+      AccessClient client = server.client();
       assertRestores(client, "first-key", 50);
       assertRestores(client, "second-key", 80);
       assertThat(client.call("EvenkeelAdmin_1.DescribeBackupSchedules", "{}").ok().body())

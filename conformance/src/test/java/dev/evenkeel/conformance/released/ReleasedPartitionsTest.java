@@ -3,6 +3,7 @@ package dev.evenkeel.conformance.released;
 import static dev.evenkeel.conformance.Values.item;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.conformance.Clients;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.regions.Region;
@@ -75,6 +77,7 @@ final class ReleasedPartitionsTest {
   }
 
   @Test
+  @Execution(CONCURRENT)
   void aReleasedTableBecomesGlobal() throws Exception {
     Archive archive =
         partitioned().filter(each -> each.form() == Form.REGION).findFirst().orElseThrow();
@@ -122,6 +125,7 @@ final class ReleasedPartitionsTest {
   /// Restores into a new cluster, because a table's own recovery period ends after 35 days.
   @ParameterizedTest
   @MethodSource("recoverable")
+  @Execution(CONCURRENT)
   void archiveAloneRestoresTheLatestAndAnEarlierTime(Archive archive) throws Exception {
     Path objects = archive.unpack(home).resolve(ReleasedRegion.ARCHIVE);
     try (ReleasedRegion region = ReleasedRegion.startEmpty(home.resolve("new"), objects);

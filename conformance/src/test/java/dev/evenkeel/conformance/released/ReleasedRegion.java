@@ -3,6 +3,7 @@ package dev.evenkeel.conformance.released;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -18,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster that runs the current version on data written by a released version.
@@ -27,28 +29,31 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
 
   private static final int NODES = 3;
 
-  static ReleasedRegion start(Form form, Path directory) throws Exception {
-    return new ReleasedRegion(
-        switch (form) {
-          case REGION, KILLED, DERIVED -> List.of(start(settings(directory, false, 3)));
-          case SINGLE -> List.of(start(settings(directory, false, 1)));
-          case KEYS -> List.of(start(settings(directory, true, 1)));
-          case NODES -> startNodes(directory);
-          case ENCRYPTED ->
-              List.of(
-                  start(
-                      SettingsFixture.of(
-                          directory.resolve("data"),
-                          "archive=file:" + directory.resolve(ARCHIVE),
-                          "encryption-keys=" + directory.resolve("archive.keys"))));
-          case REGIONS ->
-              List.of(start(SettingsFixture.of(directory, "regions=us-east-1,eu-west-1")));
-        });
+  /// @param more further settings of every process, each as `NAME=VALUE`
+  static ReleasedRegion start(Form form, Path directory, String... more) throws Exception {
+    Path data = directory.resolve("data");
+    String archive = "archive=file:" + directory.resolve(ARCHIVE);
+    return switch (form) {
+      case REGION, KILLED, DERIVED -> startOne(directory, more, "zones=3");
+      case SINGLE -> startOne(directory, more, "zones=1");
+      case KEYS -> startOne(directory, more, "zones=1", "in-memory=true");
+      case REGIONS, REFILLING -> startOne(directory, more, "regions=us-east-1,eu-west-1");
+      case CONFIGURED, RETAINED -> startOne(data, more, "zones=1", archive);
+      case ENCRYPTED ->
+          startOne(data, more, archive, "encryption-keys=" + directory.resolve("archive.keys"));
+      case NODES, RECOVERED, UNDONE, UNFINALIZED -> startNodes(directory, more);
+    };
   }
 
-  /// Starts a single process with a setting, given as `NAME=VALUE`.
-  static ReleasedRegion startWith(Path directory, String setting) throws Exception {
-    return new ReleasedRegion(List.of(start(SettingsFixture.of(directory, setting))));
+  private static ReleasedRegion startOne(Path data, String[] more, String... own) throws Exception {
+    String[] flags = Stream.concat(Stream.of(own), Stream.of(more)).toArray(String[]::new);
+    return new ReleasedRegion(List.of(start(SettingsFixture.of(data, flags))));
+  }
+
+  /// Starts one node of three, from a subdirectory that need not be its usual one.
+  static ReleasedRegion startAlone(Path directory, String subdirectory, int number)
+      throws Exception {
+    return new ReleasedRegion(List.of(startNode(directory, subdirectory, number, nodes())));
   }
 
   /// Starts a new cluster that shares a released version's archive.
@@ -68,19 +73,34 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     return URI.create("http://127.0.0.1:" + processes.getFirst().address().getPort());
   }
 
+  /// Returns a client for a cluster without access keys.
+  AccessClient client() {
+    return new AccessClient(endpoint(), "any", "any", "");
+  }
+
   /// Starts the nodes concurrently, because each blocks until the cluster is up.
-  private static List<Launcher.Running> startNodes(Path directory) throws Exception {
+  private static ReleasedRegion startNodes(Path directory, String... more) throws Exception {
     SortedMap<Integer, MemberSettings.Peer> nodes = nodes();
     List<Callable<Launcher.Running>> starts = new ArrayList<>();
     for (int number : nodes.keySet()) {
-      Path home = directory.resolve("node-" + number);
-      List<String> flags = new ArrayList<>(List.of("node=" + number, SettingsFixture.nodes(nodes)));
-      if (Files.exists(directory.resolve(ARCHIVE))) {
-        flags.add("archive=file:" + directory.resolve(ARCHIVE));
-      }
-      starts.add(() -> start(SettingsFixture.of(home, flags.toArray(String[]::new))));
+      starts.add(() -> startNode(directory, "node-" + number, number, nodes, more));
     }
-    return runConcurrently(starts);
+    return new ReleasedRegion(runConcurrently(starts));
+  }
+
+  private static Launcher.Running startNode(
+      Path directory,
+      String subdirectory,
+      int number,
+      SortedMap<Integer, MemberSettings.Peer> nodes,
+      String... more)
+      throws Exception {
+    List<String> flags = new ArrayList<>(List.of("node=" + number, SettingsFixture.nodes(nodes)));
+    if (Files.exists(directory.resolve(ARCHIVE))) {
+      flags.add("archive=file:" + directory.resolve(ARCHIVE));
+    }
+    flags.addAll(List.of(more));
+    return start(SettingsFixture.of(directory.resolve(subdirectory), flags.toArray(String[]::new)));
   }
 
   private static SortedMap<Integer, MemberSettings.Peer> nodes() {
@@ -90,10 +110,6 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
       nodes.put(number, new MemberSettings.Peer(zone, "127.0.0.1", ReservedPort.next()));
     }
     return nodes;
-  }
-
-  private static Settings settings(Path directory, boolean inMemory, int zones) {
-    return SettingsFixture.of(directory, "in-memory=" + inMemory, "zones=" + zones);
   }
 
   private static Launcher.Running start(Settings settings) throws Exception {

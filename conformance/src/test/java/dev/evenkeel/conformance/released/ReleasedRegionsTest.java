@@ -3,6 +3,7 @@ package dev.evenkeel.conformance.released;
 import static dev.evenkeel.conformance.Values.item;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.evenkeel.conformance.Clients;
 import dev.evenkeel.kit.Await;
@@ -10,13 +11,14 @@ import dev.evenkeel.node.AccessClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.regions.Region;
@@ -38,12 +40,13 @@ final class ReleasedRegionsTest {
 
   @TempDir Path home;
 
-  static Stream<Archive> regions() throws IOException {
-    return Archive.all().stream().filter(archive -> archive.form() == Form.REGIONS);
+  static List<Archive> regions() throws IOException {
+    return Archive.of(Form.REGIONS);
   }
 
   @ParameterizedTest
   @MethodSource("regions")
+  @Execution(CONCURRENT)
   void globalTableAndRoleStillWork(Archive archive) throws Exception {
     try (ReleasedRegion server = ReleasedRegion.start(archive.form(), archive.unpack(home));
         DynamoDbClient east = client(server.endpoint(), Region.US_EAST_1);
