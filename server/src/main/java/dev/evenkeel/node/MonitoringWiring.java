@@ -121,6 +121,8 @@ record MonitoringWiring(
     monitoring.announce(() -> new ClientEndpoint(node, url(), isShared(), certificate()));
     monitoring.watch(runner);
     monitoring.addCheck(this::certificates);
+    registerExpiry(telemetry, "clients", () -> tls == null ? null : tls.expiry());
+    registerExpiry(telemetry, "nodes", environment::certificateExpiry);
     if (settings.usesDisk()) {
       monitoring.addCheck(process -> diskSpace(process, database.storage().reserve().spareBytes()));
     }
@@ -139,6 +141,22 @@ record MonitoringWiring(
       monitoring.requests().sendSpansTo(spans);
       runner.start(BackgroundTask.every("trace-exporter", SpanExporter.INTERVAL, spans::export));
     }
+  }
+
+  /// @param expiry supplies null if the connections do not use TLS
+  private static void registerExpiry(
+      Telemetry telemetry, String connections, Supplier<@Nullable Instant> expiry) {
+    telemetry.gauge(
+        "certificate.remaining.seconds",
+        "Time until the first certificate expires, or +Inf without TLS.",
+        () -> {
+          @Nullable Instant end = expiry.get();
+          return end == null
+              ? Double.POSITIVE_INFINITY
+              : (double) Duration.between(Instant.now(), end).toSeconds();
+        },
+        "connections",
+        connections);
   }
 
   /// Starts the task that runs the zone's canary while it is this node's turn.

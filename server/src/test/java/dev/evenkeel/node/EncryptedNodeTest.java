@@ -14,9 +14,14 @@ import dev.evenkeel.tools.bench.Workload;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.client.Trust;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +62,25 @@ class EncryptedNodeTest {
     assertThat(shell.run("tables", "--endpoint", endpoint)).isZero();
     assertThat(shell.out()).contains("places");
     assertThat(shell.run("status", "--endpoint", endpoint)).isZero();
+  }
+
+  /// The certificate is valid for two days.
+  @Test
+  void metricsShowTheTimeLeftOnTheCertificate() throws Exception {
+    try (HttpClient client =
+        HttpClient.newBuilder().sslContext(Trust.only(files.authority()).context()).build()) {
+      HttpRequest request = HttpRequest.newBuilder(URI.create(endpoint + "/metrics")).build();
+      String metrics = client.send(request, BodyHandlers.ofString()).body();
+
+      Matcher clients =
+          Pattern.compile("certificate_remaining_seconds\\{connections=\"clients\"} (\\S+)")
+              .matcher(metrics);
+      assertThat(clients.find()).as(metrics).isTrue();
+      assertThat(Duration.ofSeconds((long) Double.parseDouble(clients.group(1))))
+          .isBetween(Duration.ofHours(47), Duration.ofHours(48));
+      assertThat(metrics)
+          .contains("evenkeel_certificate_remaining_seconds{connections=\"nodes\"} +Inf");
+    }
   }
 
   @Test

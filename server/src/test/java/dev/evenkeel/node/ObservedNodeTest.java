@@ -44,6 +44,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,6 +83,7 @@ class ObservedNodeTest {
         SettingsFixture.of(
             directory.resolve("node"),
             "alarm-webhook=http://user:secret@" + receiver + "/hook",
+            "alertmanager=http://" + receiver,
             "archive=file:" + directory.resolve("archive"),
             "otlp-endpoint=http://" + receiver);
     AccessKey key = new NodeLauncher().accessKeys(settings).add();
@@ -276,6 +279,25 @@ class ObservedNodeTest {
             anonymous.call(
                 "EvenkeelAdmin_1.ReportObservations", Json.bytes("{'Id':'2','Observations':[]}")))
         .hasMessageContaining("security token");
+  }
+
+  /// The rule `EvenkeelAlarm` compares the number of receivers with that of their failing tasks.
+  @Test
+  void alertRulesFindOneTaskForEachReceiver() throws IOException {
+    Matcher tasks =
+        Pattern.compile("task=~\"([^\"]+)\"")
+            .matcher(Files.readString(Path.of("../monitoring/alerts.yml")));
+    assertThat(tasks.find()).isTrue();
+    String metrics =
+        new AccessClient(Objects.requireNonNull(target).endpoint(), "", "", "")
+            .http("GET", "/metrics", "")
+            .body();
+
+    assertThat(metrics).containsPattern("\nevenkeel_alarm_receivers 2(\\.0)?\n");
+    assertThat(metrics.lines())
+        .filteredOn(line ->
+            line.matches("evenkeel_task_failing_seconds\\{task=\"" + tasks.group(1) + "\"} .*"))
+        .hasSize(2);
   }
 
   @Test

@@ -1,17 +1,19 @@
 package dev.evenkeel.control.monitor;
 
 import dev.evenkeel.data.monitoring.Alarm;
+import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.data.monitoring.PathCounts;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.platform.telemetry.Metric;
 import java.util.List;
 
-/// The metrics that only the evaluating monitor exports, so that each series exists once.
+/// The metrics of alarms and canaries. Only the evaluating monitor exports the firing alarms and
+/// the canaries, so that each series exists once.
 final class MonitorMetrics {
   private MonitorMetrics() {}
 
-  static List<Metric> of(MonitorView view) {
+  static List<Metric> of(MonitorView view, AlarmReceivers configured) {
     Metric evaluating =
         gauge(
             "evenkeel_alarms_evaluating", "1 if this process raises and delivers alarms, else 0.");
@@ -20,6 +22,9 @@ final class MonitorMetrics {
         gauge(
             "evenkeel_canary_success_ratio",
             "Share of a canary's probes of an endpoint that succeeded in the last 30 seconds.");
+    Metric receivers =
+        gauge("evenkeel_alarm_receivers", "Webhooks and Alertmanagers that alarms are sent to.");
+    receivers.add(configured.alertmanagers().size() + (configured.webhook() == null ? 0 : 1));
     evaluating.add(view.isEvaluating() ? 1 : 0);
     if (view.isEvaluating()) {
       for (Alarm alarm : view.alarms().firing()) {
@@ -47,7 +52,7 @@ final class MonitorMetrics {
         }
       }
     }
-    return List.of(evaluating, firing, canaries);
+    return List.of(evaluating, firing, receivers, canaries);
   }
 
   private static Metric gauge(String name, String help) {

@@ -227,7 +227,9 @@ public final class Monitoring implements AutoCloseable {
       }
     }
     return Stream.concat(
-            metrics.collect(bytes).stream(), MonitorMetrics.of(monitor.view(List.of())).stream())
+            metrics.collect(bytes).stream(),
+            MonitorMetrics.of(monitor.view(List.of()), setup.options.get().receivers().get())
+                .stream())
         .toList();
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,12 @@ final class CertificateFiles<C extends CertificateFiles.Loaded> {
   /// Describes the certificates that expire soon or have expired. Thread-safe.
   List<String> expiring() {
     return ExpiryWarnings.all(current.all(), Instant.now());
+  }
+
+  /// Returns the time at which the first certificate in use expires. Thread-safe.
+  Instant expiry() {
+    return Collections.min(
+        current.all().stream().map(each -> each.getNotAfter().toInstant()).toList());
   }
 
   private void warnOfExpiry() {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ public final class EndpointTls implements Supplier<SslContext> {
   /// Describes the certificates that expire soon or have expired.
   public List<String> expiring() {
     return files.expiring();
+  }
+
+  /// Returns the time at which the first certificate of the chain expires.
+  public Instant expiry() {
+    return files.expiry();
   }
 
   /// Returns the hash of the current certificate; see [PinnedCertificate].

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +86,10 @@ final class NettyNetwork implements Network, AutoCloseable {
 
   List<String> expiringCertificates() {
     return certificates == null ? List.of() : certificates.expiring();
+  }
+
+  @Nullable Instant certificateExpiry() {
+    return certificates == null ? null : certificates.expiry();
   }
 
   /// The poll runs on its own thread, because file I/O may be slow.

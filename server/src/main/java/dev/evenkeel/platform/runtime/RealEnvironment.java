@@ -9,6 +9,7 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.memory.Memory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -134,6 +135,11 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   /// Describes the node certificates that expire soon or have expired.
   public List<String> expiringCertificates() {
     return sockets == null ? List.of() : sockets.expiringCertificates();
+  }
+
+  /// Returns the time at which the first node certificate or CA expires, or null without TLS.
+  public @Nullable Instant certificateExpiry() {
+    return sockets == null ? null : sockets.certificateExpiry();
   }
 
   @Override

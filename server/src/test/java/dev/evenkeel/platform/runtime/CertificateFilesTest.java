@@ -111,6 +111,14 @@ class CertificateFilesTest {
   }
 
   @Test
+  void expiryIsThatOfTheCaIfItComesFirst() throws Exception {
+    TlsFiles lasting = authority.issue("node-7", "-validity", "400");
+    X509Certificate ca = PemCertificates.read(lasting.authority()).getFirst();
+
+    assertThat(CertificateFiles.open(lasting, 7).expiry()).isEqualTo(ca.getNotAfter().toInstant());
+  }
+
+  @Test
   void expiringCertificatesAreReportedAtStartup() throws Exception {
     try (CapturedWarnings warnings = CapturedWarnings.ofPackage(CertificateFiles.class)) {
       CertificateFiles.open(good, 1).poll();
