@@ -218,12 +218,15 @@ class ExtensionTest {
     assertThat(Parallel.SERVERS).hasSize(2);
   }
 
+  /// JUnit cannot start a pool of workers from the worker of another pool, so the nested run uses
+  /// the calling thread.
   private static TestExecutionSummary run(Class<?> tests) {
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
     LauncherFactory.create()
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(tests))
+                .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
                 .build(),
             listener);
     return listener.getSummary();
