@@ -9,19 +9,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// A table that was written in named batches, so that its items show which writes it has.
 ///
 /// The batch `first` consists of the items `{p: "first-N", text: "note N of first"}`.
 record Notes(AccessClient client, String table) {
-  static final String NOTES = "notes";
-
   private static final int BATCH = 20;
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
   Notes(AccessClient client) {
-    this(client, NOTES);
+    this(client, "notes");
   }
 
   /// Returns the string values of all items in the batches.
@@ -43,14 +40,21 @@ record Notes(AccessClient client, String table) {
   }
 
   /// Writes a batch.
-  AccessClient.Result write(String batch) {
-    Stream<String> puts =
-        IntStream.range(0, BATCH)
-            .mapToObj(number ->
-                "{'PutRequest':{'Item':{'p':{'S':'%s'},'text':{'S':'%s'}}}}"
-                    .formatted(key(batch, number), text(batch, number)));
-    return client.call(
-        "BatchWriteItem", "{'RequestItems':{'%s':%s}}".formatted(table, puts.toList()));
+  void write(String batch) {
+    IntStream.range(0, BATCH).forEach(number -> put(batch, number).ok());
+  }
+
+  AccessClient.Result put(String batch, int number) {
+    return callWithRetries(
+        "PutItem",
+        "{'TableName':'%s','Item':{'p':{'S':'%s'},'text':{'S':'%s'}}}"
+            .formatted(table, key(batch, number), text(batch, number)));
+  }
+
+  /// A cluster that has just started may still be electing leaders, so this retries as an SDK does.
+  private AccessClient.Result callWithRetries(String operation, String json) {
+    return Await.value(
+        LIMIT, operation, () -> client.call(operation, json), result -> result.status() < 500);
   }
 
   /// Checks that the table has exactly these batches.
@@ -63,7 +67,9 @@ record Notes(AccessClient client, String table) {
   }
 
   private List<String> scan() {
-    return client.call("Scan", "{'TableName':'" + table + "','ConsistentRead':true}").ok().all("S");
+    return callWithRetries("Scan", "{'TableName':'" + table + "','ConsistentRead':true}")
+        .ok()
+        .all("S");
   }
 
   /// Restores the only backup of this table that has the name.

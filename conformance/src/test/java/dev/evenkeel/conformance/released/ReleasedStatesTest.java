@@ -86,10 +86,10 @@ final class ReleasedStatesTest {
 
       Notes reader = new Notes(root.as("reader", "secret-of-the-reader-key"));
       reader.assertHas("first");
-      assertThat(reader.write("denied").code()).isEqualTo("AccessDeniedException");
+      assertThat(reader.put("denied", 0).code()).isEqualTo("AccessDeniedException");
 
       AccessClient writer = root.as(fact(directory, "writer-id"), fact(directory, "writer-secret"));
-      writer.call("PutItem", "{'TableName':'notes','Item':{'p':{'S':'a'}}}").ok();
+      new Notes(writer).put("new", 0).ok();
       assertThat(writer.read("notes")).isEqualTo("AccessDeniedException");
     }
   }
@@ -136,7 +136,7 @@ final class ReleasedStatesTest {
       String request = "{'TableName':'notes','StreamArn':'" + STREAM + "'}";
       root.call("EnableKinesisStreamingDestination", request).ok();
       awaitDestination(root, "ACTIVE");
-      new Notes(root).write("new").ok();
+      new Notes(root).write("new");
       Await.until(
           LIMIT,
           "the new batch is delivered",
@@ -238,7 +238,7 @@ final class ReleasedStatesTest {
     Path directory = archive.unpack(home);
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory)) {
       Notes notes = new Notes(region.client());
-      notes.write("new").ok();
+      notes.write("new");
       notes.assertHas("first", "second", "recovered", "new");
       assertFirstTimelineAndBackupRestore(notes, directory);
     }
@@ -262,7 +262,7 @@ final class ReleasedStatesTest {
     Path directory = archive.unpack(home);
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory)) {
       Notes notes = new Notes(region.client());
-      notes.write("new").ok();
+      notes.write("new");
       notes.assertHas("first", "second", "undone", "new");
       assertFirstTimelineAndBackupRestore(notes, directory);
       notes
@@ -303,7 +303,7 @@ final class ReleasedStatesTest {
             .singleElement()
             .satisfies(table -> assertThat(Json.at(table, "damaged")).hasToString("0"));
       }
-      west.write("new").ok();
+      west.write("new");
       east.awaitHas("first", "east", "west", "fenced", "new");
     }
   }
@@ -323,7 +323,7 @@ final class ReleasedStatesTest {
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory)) {
       AccessClient client = region.client();
       Notes notes = new Notes(client);
-      notes.write("new").ok();
+      notes.write("new");
       notes.restoreBackup("first").assertHas("first");
       assertThat(number(admin(client, "DescribeUpgrade", "{}"), "clusterVersion"))
           .hasToString(fact(directory, "cluster-version"));
