@@ -285,7 +285,9 @@ class StandInTest {
       }
       awaitHealthy();
 
-      assertThat(copied()).as("bytes copied after %d ms", stall / MILLI).isEqualTo(before);
+      assertThat(copied())
+          .as("bytes copied after %d ms: %s", stall / MILLI, logged)
+          .isEqualTo(before);
       assertThat(members()).isEqualTo(original);
     }
     assertComplete();
