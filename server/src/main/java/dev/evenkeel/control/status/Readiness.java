@@ -42,8 +42,9 @@ public final class Readiness {
   private final RequestRouter router;
   private final AtomicReference<@Nullable Check> latest = new AtomicReference<>();
 
-  /// The last check to finish, if it succeeded after its timeout. Writes are then slow, perhaps on
-  /// all nodes, and being unready would turn that into an outage.
+  /// The last check that succeeded after its timeout, unless a check has failed since. Writes are
+  /// then slow, perhaps on all nodes, and being unready would turn that into an outage. A prompt
+  /// success does not clear the field, because the latency of a busy machine varies widely.
   private volatile @Nullable Check lateSuccess;
 
   public Readiness(Environment environment, Catalogue catalogue, RequestRouter router) {
@@ -112,8 +113,8 @@ public final class Readiness {
         problem = reason;
       }
       if (outcome instanceof WriteOutcome.Batch || outcome instanceof WriteOutcome.Rejected) {
-        if (accepted.incrementAndGet() == sampled / 2 + 1) {
-          lateSuccess = result.complete(Health.READY) ? null : this;
+        if (accepted.incrementAndGet() == sampled / 2 + 1 && !result.complete(Health.READY)) {
+          lateSuccess = this;
         }
       } else if (failed.incrementAndGet() == Math.ceilDiv(sampled, 2)) {
         lateSuccess = null;

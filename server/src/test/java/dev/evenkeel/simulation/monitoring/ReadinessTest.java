@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.monitoring;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,6 +56,34 @@ class ReadinessTest {
     assertReady(false, true, true, true);
     region.network().heal();
     assertReady(true, true, true, true);
+  }
+
+  @Test
+  void aProcessStaysReadyWhileItsLatencyVaries() {
+    ZonedNode router = nodes.getLast();
+    delayLinksOfRouter(450 * MILLI);
+    calls.sleep(10 * SECOND);
+    check(router);
+    for (int round = 0; round < 3; round++) {
+      for (long delay : List.of(300 * MILLI, 450 * MILLI)) {
+        delayLinksOfRouter(delay);
+        calls.sleep(2 * SECOND);
+        assertThat(check(router)).as("round %d with %d ns", round, delay).isEqualTo(Health.READY);
+      }
+    }
+
+    region.network().isolate(router.number());
+    calls.sleep(2 * SECOND);
+    check(router);
+    calls.sleep(6 * SECOND);
+    assertThat(check(router).ready()).as("ready after a failed check").isFalse();
+  }
+
+  private void delayLinksOfRouter(long nanos) {
+    for (int node = 1; node <= 3; node++) {
+      region.network().wire(4, node).delay(nanos, nanos);
+      region.network().wire(node, 4).delay(nanos, nanos);
+    }
   }
 
   @Test
