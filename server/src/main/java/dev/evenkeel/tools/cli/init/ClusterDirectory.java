@@ -18,7 +18,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PublicKey;
@@ -32,13 +31,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The directory that `evenkeel init` writes. Only a [CaReplacement] replaces private keys.
 ///
 /// ```
-/// ca/              ca.key, ca.crt, inventory, and the routers' shared router.key and router.crt
+/// ca/              ca.key, ca.crt, inventory, origin, and the routers' router.key and router.crt
 /// node-N/          evenkeel.properties, install, tls/, and data/ with the first access key
 /// router-N/        evenkeel.properties, install, tls/
 /// load-balancer/   haproxy.cfg, install, tls/
@@ -59,23 +59,39 @@ record ClusterDirectory(
   static final String BUNDLE = "tls/ca.crt";
   static final String CA_CERTIFICATE = "ca/ca.crt";
   private static final String INVENTORY = "ca/inventory";
+
+  /// `install` recognizes the machines of its cluster by their CA, but a [KeptCa] belongs to
+  /// several clusters. This file then has a random ID, and every `tls` directory gets a copy.
+  private static final String ORIGIN = "ca/origin";
+
   private static final String SHARED_ROUTER = "ca/router";
   private static final Subject ROUTER = new Subject(List.of("router"), true);
   static final Duration CA_VALIDITY = Duration.ofDays(3653);
 
   /// Writes the files of a new cluster.
+  ///
+  /// @param kept the CA of another cluster, or null to create one
   static ClusterDirectory create(
-      Path root, Inventory inventory, Duration validity, Launcher launcher)
+      Path root, Inventory inventory, Duration validity, @Nullable KeptCa kept, Launcher launcher)
       throws IOException, GeneralSecurityException, CommandException {
     requireEmpty(root);
     Instant now = Instant.now();
-    CertificateAuthority authority = CertificateAuthority.create(now, now.plus(CA_VALIDITY));
+    CertificateAuthority authority =
+        kept == null
+            ? CertificateAuthority.create(now, now.plus(CA_VALIDITY))
+            : kept.read(now, now.plus(validity));
     ClusterDirectory directory =
         new ClusterDirectory(root, inventory, authority, now, now.plus(validity));
     PrivateFiles.create(root.resolve(".gitignore"), "# This directory contains secrets.\n*\n");
-    PrivateFiles.create(root.resolve(CA_KEY), PemText.of(authority.key()));
+    if (kept == null) {
+      // The key of a kept CA may be stored offline, so it is not copied.
+      PrivateFiles.create(root.resolve(CA_KEY), PemText.of(authority.key()));
+    }
     String trusted = PemText.of(authority.certificate());
     PrivateFiles.create(root.resolve(CA_CERTIFICATE), trusted);
+    if (kept != null) {
+      PrivateFiles.create(root.resolve(ORIGIN), UUID.randomUUID() + "\n");
+    }
     directory.issue(root.resolve(SHARED_ROUTER), ROUTER);
     for (Machine machine : inventory.all()) {
       directory.write(machine, trusted, null);
@@ -148,7 +164,7 @@ record ClusterDirectory(
 
   /// Writes the files of processes that were just added to the inventory.
   ///
-  /// @return whether backends were appended to an existing HAProxy configuration
+  /// @return whether servers were added to an existing HAProxy configuration
   boolean add(List<Machine> added, Map<Role, CustomSettings> custom)
       throws IOException, GeneralSecurityException, CommandException {
     for (Machine machine : added) {
@@ -161,15 +177,47 @@ record ClusterDirectory(
         Files.exists(haproxy)
             ? inventory.backends().stream().filter(added::contains).toList()
             : List.of();
+    @Nullable String balanced =
+        backends.isEmpty() ? null : HaproxyFile.withServers(Files.readString(haproxy), backends);
     String trusted = trustedByNodes();
     for (Machine machine : added) {
       write(machine, trusted, custom.get(machine.role()));
     }
     PrivateFiles.replace(root.resolve(INVENTORY), inventory.text());
-    for (Machine machine : backends) {
-      Files.writeString(haproxy, ConfigurationFiles.backend(machine), StandardOpenOption.APPEND);
+    if (balanced != null) {
+      PrivateFiles.replace(haproxy, balanced);
     }
-    return !backends.isEmpty();
+    return balanced != null;
+  }
+
+  /// Writes the HAProxy configuration again, without the processes whose directories are missing.
+  ///
+  /// @return the copy of the previous file, or null if there was no different one
+  static @Nullable Path rewriteHaproxy(Path root, Inventory inventory)
+      throws IOException, CommandException {
+    if (inventory.all(Role.LOAD_BALANCER).isEmpty()) {
+      throw CommandException.failure(
+          "the cluster has no load balancer; run 'evenkeel init add --load-balancer HOST'");
+    }
+    Machine balancer = inventory.all(Role.LOAD_BALANCER).getFirst();
+    if (!Files.isDirectory(root.resolve(balancer.name()))) {
+      throw CommandException.failure(
+          root.resolve(balancer.name()) + " not found; put the directory back and retry");
+    }
+    List<Machine> servers = inventory.backends(each -> Files.exists(root.resolve(each.name())));
+    if (servers.isEmpty()) {
+      throw CommandException.failure(
+          root + " has no directory of a node or router; put the directories back and retry");
+    }
+    Path file = root.resolve(HAPROXY);
+    String text = HaproxyFile.text(balancer, servers, inventory.usesIpv6());
+    @Nullable Path copy = null;
+    if (Files.exists(file) && !Files.readString(file).equals(text)) {
+      copy = root.resolve(HAPROXY + ".old");
+      PrivateFiles.replace(copy, Files.readString(file));
+    }
+    PrivateFiles.replace(file, text);
+    return copy;
   }
 
   /// Returns the CAs that the existing nodes trust. There are two during a replacement.
@@ -264,6 +312,9 @@ record ClusterDirectory(
     ConfigurationFiles texts = new ConfigurationFiles(inventory);
     Path tls = of(machine).resolve("tls");
     PrivateFiles.create(of(machine).resolve(BUNDLE), trusted);
+    if (Files.exists(root.resolve(ORIGIN))) {
+      PrivateFiles.create(tls.resolve("origin"), Files.readString(root.resolve(ORIGIN)));
+    }
     issue(tls.resolve("server"), serverSubject(machine));
     if (machine.role() == Role.NODE) {
       issue(tls.resolve("node"), nodeSubject(machine));
@@ -275,7 +326,9 @@ record ClusterDirectory(
       }
     }
     if (machine.role() == Role.LOAD_BALANCER) {
-      PrivateFiles.create(root.resolve(HAPROXY), texts.haproxy(machine));
+      PrivateFiles.create(
+          root.resolve(HAPROXY),
+          HaproxyFile.text(machine, inventory.backends(), inventory.usesIpv6()));
     } else {
       PrivateFiles.create(
           of(machine).resolve(SETTINGS),

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// The text of the configuration files for nodes, routers, HAProxy and clients.
+/// The text of the configuration files for nodes, routers and clients.
 record ConfigurationFiles(Inventory inventory) {
   private static final Pattern PLAIN = Pattern.compile("[\\w./:@+-]+");
   private static final Pattern UNQUOTED = Pattern.compile("[\\w./:@+,${}\\[\\]-]+");
@@ -85,69 +85,6 @@ record ConfigurationFiles(Inventory inventory) {
         .filter(node -> !node.equals(joining))
         .map(Machine::nodeAddress)
         .collect(joining(","));
-  }
-
-  /// The backend comes last, so that [#backend] lines can be appended.
-  String haproxy(Machine balancer) {
-    Host host = balancer.host();
-    boolean usesIpv6 = inventory.all().stream().anyMatch(each -> each.host().isIpv6());
-    String bind =
-        host.isLoopback()
-            ? haproxyAddress(balancer)
-            : usesIpv6 ? ":::" + balancer.port() + " v4v6" : ":" + balancer.port();
-    return String.format(
-            Locale.ROOT,
-            """
-            # load-balancer of an Evenkeel cluster. Requires HAProxy 2.4 or later.
-
-            global
-              # Paths are relative to this file, and the key of server.crt is server.key.
-              default-path config
-              ssl-load-extra-del-ext
-              ssl-default-bind-options ssl-min-ver TLSv1.2
-              # The install script enables these lines. They require starting HAProxy as root.
-              #user haproxy
-              #group haproxy
-
-            defaults
-              mode http
-              timeout connect 1s
-              timeout http-request 10s
-              timeout http-keep-alive 2m
-              timeout client 60s
-              timeout server 60s
-
-            # Do not rewrite the Host header, because request signatures cover it.
-            frontend dynamodb
-              bind %s ssl crt tls/server.crt alpn http/1.1
-              default_backend evenkeel
-
-            backend evenkeel
-              balance leastconn
-              option httpchk GET /health/ready
-              option redispatch
-              default-server ssl verify required ca-file tls/ca.crt init-addr libc,none
-              default-server check inter 1s fall 2 rise 1 on-marked-down shutdown-sessions
-            """,
-            bind)
-        + inventory.backends().stream().map(ConfigurationFiles::backend).collect(joining());
-  }
-
-  /// HAProxy ignores a certificate's IP addresses, so an address matches the common name.
-  static String backend(Machine machine) {
-    return String.format(
-        Locale.ROOT,
-        "  server %s %s verifyhost %s\n",
-        machine.name(),
-        haproxyAddress(machine),
-        machine.host().name());
-  }
-
-  private static String haproxyAddress(Machine machine) {
-    return (machine.host().isIpv6() ? "ipv6@" : "")
-        + machine.host().target()
-        + ":"
-        + machine.port();
   }
 
   /// @param authority the absolute path of the CA's certificate

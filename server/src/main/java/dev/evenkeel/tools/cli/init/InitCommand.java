@@ -38,12 +38,6 @@ public abstract sealed class InitCommand implements Callable<Integer> {
       description = "Directory of the cluster's files (default: ./evenkeel-cluster).")
   Path root = Path.of("evenkeel-cluster");
 
-  @Option(
-      names = "--days",
-      paramLabel = "N",
-      description = "Days for which the certificates are valid (default: 365).")
-  private int days = 365;
-
   @Spec private @Nullable CommandSpec spec;
 
   private InitCommand() {}
@@ -52,11 +46,11 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     return new CommandLine(new Create(launcher, context))
         .addSubcommand(new Add(context))
         .addSubcommand(new Renew(context))
-        .addSubcommand(new ReplaceCa(context));
+        .addSubcommand(new ReplaceCa(context))
+        .addSubcommand(new RewriteLoadBalancer(context));
   }
 
-  abstract void run(Duration validity)
-      throws IOException, GeneralSecurityException, CommandException;
+  abstract void run() throws IOException, GeneralSecurityException, CommandException;
 
   @Override
   public final Integer call() throws CommandException {
@@ -67,11 +61,8 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         throw CommandException.usage("put all arguments after '" + spec.qualifiedName() + "'");
       }
     }
-    if (days < 1 || days > DAYS_MAX) {
-      throw CommandException.usage("--days: '" + days + "' is not a number from 1 to " + DAYS_MAX);
-    }
     try {
-      run(Duration.ofDays(days));
+      run();
       return ExitCodes.OK;
     } catch (AccessDeniedException e) {
       throw CommandException.failure("permission denied: " + e.getFile());
@@ -82,12 +73,33 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     }
   }
 
+  /// A command that issues certificates.
+  private abstract static sealed class Issuing extends InitCommand {
+    @Option(
+        names = "--days",
+        paramLabel = "N",
+        description = "Days for which the certificates are valid (default: 365).")
+    private int days = 365;
+
+    abstract void run(Duration validity)
+        throws IOException, GeneralSecurityException, CommandException;
+
+    @Override
+    final void run() throws IOException, GeneralSecurityException, CommandException {
+      if (days < 1 || days > DAYS_MAX) {
+        throw CommandException.usage(
+            "--days: '" + days + "' is not a number from 1 to " + DAYS_MAX);
+      }
+      run(Duration.ofDays(days));
+    }
+  }
+
   @Command(
       name = "init",
       description = "Write a secure cluster's certificates, access key and configuration.",
       customSynopsis = {
         "evenkeel init [OPTIONS] NODE...",
-        "       evenkeel init add|renew|replace-ca [OPTIONS]"
+        "       evenkeel init add|renew|replace-ca|load-balancer [OPTIONS]"
       },
       footer = {
         "",
@@ -96,7 +108,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         "  evenkeel init east@db1 west@db2 north@db3 --load-balancer db.example.com",
         "  evenkeel init localhost localhost localhost",
       })
-  private static final class Create extends InitCommand {
+  private static final class Create extends Issuing {
     private final Launcher launcher;
     private final CommandContext context;
 
@@ -145,6 +157,18 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         description = "Zones whose nodes should lead, the most preferred first.")
     private String leaderZones = "";
 
+    @Option(
+        names = "--ca-cert",
+        paramLabel = "FILE",
+        description = "Keep the CA of an earlier cluster, from its ca/ca.crt (default: a new CA).")
+    private @Nullable Path caCertificate;
+
+    @Option(
+        names = "--ca-key",
+        paramLabel = "FILE",
+        description = "The private key of that CA, which is not copied.")
+    private @Nullable Path caKey;
+
     Create(Launcher launcher, CommandContext context) {
       this.launcher = launcher;
       this.context = context;
@@ -155,8 +179,20 @@ public abstract sealed class InitCommand implements Callable<Integer> {
       Inventory inventory = new Inventory(settings());
       machines.addTo(inventory);
       SettingsReader.ofFlags(inventory.settings()).read().sites().requireAmong(inventory.zones());
-      ClusterDirectory directory = ClusterDirectory.create(root, inventory, validity, launcher);
-      new Instructions(root, inventory, context).created(directory.expiry());
+      @Nullable KeptCa kept = keptCa();
+      ClusterDirectory directory =
+          ClusterDirectory.create(root, inventory, validity, kept, launcher);
+      new Instructions(root, inventory, context).created(directory.expiry(), kept);
+    }
+
+    private @Nullable KeptCa keptCa() throws CommandException {
+      if (caCertificate == null && caKey == null) {
+        return null;
+      }
+      if (caCertificate == null || caKey == null) {
+        throw CommandException.usage("to keep a CA, pass both --ca-cert and --ca-key");
+      }
+      return new KeptCa(caCertificate, caKey);
     }
 
     /// Validates the settings as a server would. The environment and any configuration file belong
@@ -200,7 +236,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
   }
 
   /// A subcommand that uses the existing CA.
-  private abstract static sealed class Update extends InitCommand {
+  private abstract static sealed class Update extends Issuing {
     @Option(
         names = "--ca-key",
         paramLabel = "FILE",
@@ -264,6 +300,24 @@ public abstract sealed class InitCommand implements Callable<Integer> {
   }
 
   @Command(
+      name = "load-balancer",
+      description = "Write haproxy.cfg again, and keep the previous file as haproxy.cfg.old.")
+  private static final class RewriteLoadBalancer extends InitCommand {
+    private final CommandContext context;
+
+    RewriteLoadBalancer(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    void run() throws IOException, CommandException {
+      Inventory inventory = ClusterDirectory.readInventory(root);
+      new Instructions(root, inventory, context)
+          .rewroteHaproxy(ClusterDirectory.rewriteHaproxy(root, inventory));
+    }
+  }
+
+  @Command(
       name = "replace-ca",
       description = "Replace the CA, all certificates and their keys, without downtime.",
       footer = {
@@ -273,7 +327,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         "  issue    Issue new certificates and keys with it.",
         "  finish   Remove the old CA from the CA files."
       })
-  private static final class ReplaceCa extends InitCommand {
+  private static final class ReplaceCa extends Issuing {
     private final CommandContext context;
 
     @Parameters(paramLabel = "STEP", description = "trust, issue or finish.")

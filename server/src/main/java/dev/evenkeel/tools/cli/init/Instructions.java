@@ -10,20 +10,38 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Prints what was written and the commands to run next. Never prints a secret.
 record Instructions(Path root, Inventory inventory, CommandContext context) {
   private static final int ZONES_MIN = 3;
 
-  void created(Instant expiry) {
+  void created(Instant expiry, @Nullable KeptCa kept) {
     written(inventory.all());
     print("Then connect:");
     print("  . " + path(ClusterDirectory.CLIENT));
     print("  evenkeel status --wait");
     print("  aws dynamodb list-tables");
     print("");
+    if (inventory.all(Role.LOAD_BALANCER).isEmpty()) {
+      print(
+          "The endpoint "
+              + inventory.endpoint()
+              + " is only "
+              + inventory.backends().getFirst().name()
+              + ", so its clients fail while that process is down or restarts.");
+      print("Before production, run 'evenkeel init add --load-balancer HOST'.");
+      print("");
+    }
     print("The first access key is in " + path(ClusterDirectory.CLIENT) + ".");
-    print("Keep " + path(ClusterDirectory.CA_KEY) + " secret, and do not copy it to the machines.");
+    if (kept == null) {
+      print(
+          "Keep " + path(ClusterDirectory.CA_KEY) + " secret, and do not copy it to the machines.");
+      print("Save it and " + path(ClusterDirectory.CA_CERTIFICATE) + " for disaster recovery.");
+    } else {
+      print("Clients that trust the CA in " + kept.certificate() + " need no new CA file.");
+      print("The CA's key was not copied. Pass --ca-key to 'init add' and 'init renew'.");
+    }
     print(
         "The certificates expire on " + date(expiry) + ". Run 'evenkeel init renew' before then.");
     if (inventory.zones().size() < ZONES_MIN) {
@@ -51,15 +69,33 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
     }
     written(machines);
     if (changedBalancer) {
-      Machine balancer = inventory.all(Role.LOAD_BALANCER).getFirst();
-      print(isLocal() ? "Then restart the load balancer:" : "Then update the load balancer:");
-      print("  " + command(balancer));
+      updateBalancer();
     } else if (machines.getLast().role() == Role.LOAD_BALANCER) {
       String url = inventory.endpoint();
       print("Then point your clients at " + url + ".");
       print(
           "For the canaries, add load-balancer=" + url + " to the existing nodes' configuration.");
     }
+  }
+
+  /// @param previous the copy of the replaced file, or null
+  void rewroteHaproxy(@Nullable Path previous) {
+    print("Wrote " + path(ClusterDirectory.HAPROXY) + ".");
+    if (previous != null) {
+      print("If you had edited the file, copy your changes from " + previous + ".");
+    }
+    for (Machine machine : inventory.backends()) {
+      Path home = root.resolve(machine.name());
+      if (!Files.exists(home)) {
+        print(machine.name() + " counts as removed, because " + home + " is missing.");
+      }
+    }
+    updateBalancer();
+  }
+
+  private void updateBalancer() {
+    print(isLocal() ? "Then restart the load balancer:" : "Then update the load balancer:");
+    print("  " + command(inventory.all(Role.LOAD_BALANCER).getFirst()));
   }
 
   void customized(Role role, CustomSettings custom) {

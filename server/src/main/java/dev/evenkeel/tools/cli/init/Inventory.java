@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,17 @@ final class Inventory {
 
   /// Returns the processes that the load balancer forwards to.
   List<Machine> backends() {
-    return all(all(Role.ROUTER).isEmpty() ? Role.NODE : Role.ROUTER);
+    return backends(_ -> true);
+  }
+
+  /// Returns the routers that exist, or else the nodes that exist.
+  List<Machine> backends(Predicate<Machine> exists) {
+    List<Machine> routers = all(Role.ROUTER).stream().filter(exists).toList();
+    return routers.isEmpty() ? all(Role.NODE).stream().filter(exists).toList() : routers;
+  }
+
+  boolean usesIpv6() {
+    return machines.stream().anyMatch(each -> each.host().isIpv6());
   }
 
   /// Returns the URL that clients use.

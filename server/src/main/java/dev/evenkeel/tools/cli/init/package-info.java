@@ -4,6 +4,7 @@
 /// ```
 /// InitCommand ─┬▶ MachineOptions ─▶ Inventory ─▶ Machine ─▶ Host    what the operator named
 ///              ├▶ ClusterDirectory ─▶ ConfigurationFiles            what is written
+///              │                   └▶ HaproxyFile
 ///              └▶ Instructions                                      what is printed
 /// ```
 ///

@@ -21,6 +21,7 @@ fail() {
 install_tls() {
   mkdir -p "$1"
   chmod 755 "$1"
+  [ -f "$here/tls/origin" ] || rm -f "$1/origin"
   for file in "$here"/tls/*; do
     cp "$file" "$1/.new"
     chown "$2:" "$1/.new"
@@ -38,6 +39,11 @@ shares_ca() {
   [ -f "$1/ca.crt" ] && certificates "$here/tls/ca.crt" | grep -Fxq "$(certificates "$1/ca.crt")"
 }
 
+# Prints the ID in directory $1 that distinguishes clusters with the same CA. The cluster that created the CA has none.
+origin() {
+  [ ! -f "$1/origin" ] || cat "$1/origin"
+}
+
 install_server() {
   config=$root/etc/evenkeel/evenkeel.properties
   tls=$root/etc/evenkeel/tls
@@ -46,7 +52,7 @@ install_server() {
   if grep -Eq '^[[:space:]]*(node|join)[[:space:]]*=' "$config"; then
     identity='^(node=|roles=router$)'
     if [ "$(grep -E "$identity" "$config")" != "$(grep -E "$identity" "$here/evenkeel.properties")" ] ||
-      ! shares_ca "$tls"; then
+      ! shares_ca "$tls" || [ "$(origin "$tls")" != "$(origin "$here/tls")" ]; then
       fail "$config belongs to another node or cluster; nothing was changed"
     fi
     install_tls "$tls" evenkeel

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.init;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
@@ -109,6 +110,29 @@ class GeneratedClusterTest {
       assertThat(unsignedRequest(address))
           .startsWith("400 ")
           .contains("MissingAuthenticationToken");
+    }
+  }
+
+  /// The client does not retry, and its request arrives when all health checks have failed.
+  @Test
+  void loadBalancerHoldsARequestWhileAllNodesArePaused() throws Exception {
+    ExternalCommand.assumeInstalled("python3");
+    String nodes =
+        processes.stream().limit(3).map(each -> Long.toString(each.pid())).collect(joining(" "));
+    Path log = root.resolve("load-balancer/log");
+    Await.value(() -> unsignedRequest(balancer), text -> text.startsWith("400 "));
+    int logged = Files.readString(log).length();
+    ExternalCommand.run(root, "kill -STOP $1", nodes).orFail();
+    try {
+      Await.value(
+          () -> Files.readString(log).substring(logged),
+          text -> text.contains("'evenkeel' has no server"));
+      String request = "(sleep 1; kill -CONT $3) & python3 -c \"$1\" $2";
+      assertThat(ExternalCommand.run(root, request, STRICT_CLIENT, balancer, nodes).orFail())
+          .startsWith("400 ")
+          .contains("MissingAuthenticationToken");
+    } finally {
+      ExternalCommand.run(root, "kill -CONT $1", nodes).orFail();
     }
   }
 

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.cli.init;
 
 import static dev.evenkeel.config.ExitCodes.FAILURE;
 import static dev.evenkeel.config.ExitCodes.USAGE;
+import static dev.evenkeel.tools.cli.init.ClusterDirectory.HAPROXY;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,8 +12,10 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.node.NodeLauncher;
+import dev.evenkeel.platform.pem.CertificateAuthority;
 import dev.evenkeel.platform.pem.OwnCertificate;
 import dev.evenkeel.platform.pem.PemCertificates;
+import dev.evenkeel.platform.pem.PemText;
 import dev.evenkeel.platform.runtime.ExternalCommand;
 import java.io.IOException;
 import java.net.URI;
@@ -94,6 +97,8 @@ class InitCommandTest {
           h1 --archive /srv/archive | is neither a directory
           h1 --archive-endpoint http://s3 | applies only to an archive in a bucket
           h1 --days 0 | --days: '0' is not a number from 1 to 3650
+          h1 --ca-cert ca.crt | pass both --ca-cert and --ca-key
+          h1 --ca-key ca.key | pass both --ca-cert and --ca-key
           --days 5 renew | put all arguments after 'evenkeel init renew'
           """)
   void invalidArgumentsWriteNothing(String arguments, String message) {
@@ -212,8 +217,121 @@ class InitCommandTest {
     assertThat(requireNonNull(node.member()).self())
         .isEqualTo(new MemberSettings.Peer("b", "h5", 9000));
     assertThat(read("load-balancer/haproxy.cfg"))
-        .endsWith("  server node-5 h5:8000 verifyhost h5\n");
+        .endsWith("  server node-5 h5:8000 tcp-ut 7s verifyhost h5\n");
     verifyAll();
+  }
+
+  @Test
+  void reportsThatAnEndpointWithoutALoadBalancerIsOneProcess() {
+    assertThat(init("h1 h2 h3").orFail())
+        .contains("https://h1:8000 is only node-1", "init add --load-balancer");
+    assertThat(InitRun.init(directory.resolve("routers"), "h1 --router r1,r2").orFail())
+        .contains("https://r1:8000 is only router-1");
+    assertThat(InitRun.init(directory.resolve("balanced"), FULL).orFail())
+        .doesNotContain("is only");
+  }
+
+  @Test
+  void addedServersJoinEveryBackendAndEditsRemain() throws Exception {
+    InitRun.init(directory.resolve("all"), "a@h1 b@h2 c@h3 --load-balancer db").orFail();
+    init("a@h1 --load-balancer db").orFail();
+    String own = "\n# Mine\n  listen stats\n  bind :9\nbackend shop\n  server shop shop:80\n";
+    Files.writeString(root.resolve(HAPROXY), own, StandardOpenOption.APPEND);
+
+    init("add b@h2 c@h3").orFail();
+
+    assertThat(read(HAPROXY))
+        .isEqualTo(Files.readString(directory.resolve("all").resolve(HAPROXY)) + own);
+  }
+
+  @Test
+  void additionFailsIfTheLoadBalancerHasNoKnownBackend() throws Exception {
+    init("h1 --load-balancer db").orFail();
+    Files.writeString(root.resolve(HAPROXY), "backend renamed\n");
+    Map<String, String> before = files();
+    init("add b@h2").assertFailed(FAILURE, "has no 'backend evenkeel'");
+    assertThat(files()).isEqualTo(before);
+  }
+
+  @Test
+  void loadBalancerConfigurationIsWrittenAgainWithoutTheCasKey() throws Exception {
+    init("h1 h2 h3").orFail();
+    init("load-balancer").assertFailed(FAILURE, "has no load balancer");
+    init("add --load-balancer db").orFail();
+    String generated = read(HAPROXY);
+    Files.delete(root.resolve("ca/ca.key"));
+    Files.writeString(root.resolve(HAPROXY), "edited\n");
+
+    assertThat(init("load-balancer").orFail()).contains("haproxy.cfg.old", "install' db");
+    init("load-balancer").orFail();
+
+    assertThat(read(HAPROXY)).isEqualTo(generated);
+    assertThat(read(HAPROXY + ".old")).isEqualTo("edited\n");
+
+    Files.move(root.resolve("node-2"), directory.resolve("removed"));
+    assertThat(init("load-balancer").orFail()).contains("node-2 counts as removed");
+    assertThat(read(HAPROXY)).contains("node-1", "node-3").doesNotContain("node-2");
+  }
+
+  @Test
+  void aKeptCaIssuesAllCertificatesAndItsKeyIsNotCopied() throws Exception {
+    Path lost = directory.resolve("lost");
+    InitRun.init(lost, "old").orFail();
+    Path key = lost.resolve("ca/ca.key");
+
+    assertThat(init(FULL + keeping(lost.resolve("ca/ca.crt"), key)).orFail())
+        .contains("need no new CA file");
+    init("add a@h4 --ca-key " + key).orFail();
+    init("renew --ca-key " + key).orFail();
+
+    assertThat(root.resolve("client/ca.crt"))
+        .hasSameTextualContentAs(lost.resolve("client/ca.crt"));
+    assertThat(files().values()).doesNotContain(Files.readString(key));
+    verifyAll();
+  }
+
+  @Test
+  void aCaThatCannotWorkWritesNothing() throws Exception {
+    Path lost = directory.resolve("lost");
+    InitRun.init(lost, "old").orFail();
+    Path certificate = lost.resolve("ca/ca.crt");
+    Path key = lost.resolve("ca/ca.key");
+    Path routerKey = lost.resolve("ca/router.key");
+
+    assertRejected(certificate, lost.resolve("none"), "file not found");
+    assertRejected(certificate, routerKey, "the key does not match");
+    assertRejected(key, certificate, "cannot use the CA in");
+    assertRejected(lost.resolve("ca"), key, "cannot use the CA in");
+    assertRejected(lost.resolve("ca/router.crt"), routerKey, "is not a CA that Evenkeel created");
+    assertRejected(authority(-20, -10), "it expired at");
+    assertRejected(authority(10, 1000), "check this machine's clock");
+    assertRejected(authority(0, 100), "pass --days 99, or omit --ca-cert");
+    Path brief = authority(0, 100);
+    init("h1 --days 99" + keeping(brief, brief)).orFail();
+  }
+
+  private void assertRejected(Path both, String message) {
+    assertRejected(both, both, message);
+  }
+
+  private void assertRejected(Path certificate, Path key, String message) {
+    init("h1" + keeping(certificate, key)).assertFailed(FAILURE, message);
+    assertThat(root).doesNotExist();
+  }
+
+  private static String keeping(Path certificate, Path key) {
+    return " --ca-cert " + certificate + " --ca-key " + key;
+  }
+
+  /// Writes a CA and its key to one file. The days count from now.
+  private Path authority(int firstDay, int lastDay) throws Exception {
+    Instant now = Instant.now();
+    CertificateAuthority authority =
+        CertificateAuthority.create(
+            now.plus(Duration.ofDays(firstDay)), now.plus(Duration.ofDays(lastDay)));
+    return Files.writeString(
+        directory.resolve("ca.pem"),
+        PemText.of(authority.certificate()) + PemText.of(authority.key()));
   }
 
   @Test

@@ -97,6 +97,25 @@ class InstallScriptTest {
   }
 
   @Test
+  void distinguishesClustersThatHaveTheSameCa() throws Exception {
+    String key = " --ca-key " + cluster.resolve("ca/ca.key");
+    for (String name : List.of("second", "third")) {
+      InitRun.init(directory.resolve(name), "h1 --ca-cert " + cluster.resolve("ca/ca.crt") + key)
+          .orFail();
+    }
+    String packaged = Files.readString(config);
+    install("cluster/node-1").orFail();
+    assertRejected("second/node-1", "belongs to another node or cluster");
+
+    Files.writeString(config, packaged);
+    install("second/node-1").orFail();
+    assertRejected("cluster/node-1", "belongs to another node or cluster");
+    assertRejected("third/node-1", "belongs to another node or cluster");
+    InitRun.init(directory.resolve("second"), "renew" + key).orFail();
+    assertThat(install("second/node-1").orFail()).contains("Replaced the certificates");
+  }
+
+  @Test
   void rejectsAMachineWithoutThePackage() throws Exception {
     Files.delete(config);
     assertRejected("cluster/node-1", "install the evenkeel package first");
