@@ -21,7 +21,9 @@ spec:
           ports:
             - {name: client, containerPort: 8000}
           {{- include "evenkeel.probes" (list . "/health/ready") | nindent 10 }}
-            failureThreshold: 3
+            {{- /* A stalled quorum fails the probes of all routers at once, and a Service without ready pods
+                   rejects connections. A pod that exits or terminates leaves the Service without any probe. */}}
+            failureThreshold: 10
           # Keep serving until the Service has stopped sending new connections.
           lifecycle:
             preStop:

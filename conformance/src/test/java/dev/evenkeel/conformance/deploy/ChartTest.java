@@ -87,6 +87,16 @@ class ChartTest {
     assertThat(dryRun(values).orFail().errors()).isEmpty();
   }
 
+  /// An election, or a stall of the quorum, fails the probes of all routers at once.
+  @Test
+  void routersStayInTheServiceDuringAShortLossOfTheQuorum() throws Exception {
+    String manifests =
+        helm("template evenkeel --show-only templates/router.yaml", OWN_SECRETS).orFail().output();
+    assertThat(manifests)
+        .containsPattern(
+            "readinessProbe:\\n.*/health/ready.*\\n +periodSeconds: 2\\n +timeoutSeconds: 5\\n +failureThreshold: 10\\n");
+  }
+
   @Test
   void serverWarnsAboutPodsThatAreNotRestricted() throws Exception {
     assertThat(dryRun("podSecurityContext.runAsNonRoot=false," + OWN_SECRETS).errors())
