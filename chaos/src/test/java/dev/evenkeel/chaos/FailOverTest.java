@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that a cluster under load resumes writes within two lease durations each time its leader
-/// is killed or paused, and that no request fails during graceful restarts. `-Dchaos.long=true`
-/// runs more rounds.
+/// is killed or paused, and that no request fails during graceful restarts. The Java SDK behind
+/// HAProxy must see no error at all. `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
 @Tag("timed")
 class FailOverTest {
@@ -24,12 +24,15 @@ class FailOverTest {
         new RegionProcesses(directory),
         CheckedLoad::registers,
         faults -> {
-          faults.stopEachGracefully();
-          for (int i = 0; i < KILLS; i++) {
-            faults.killLeader();
-          }
-          for (int i = 0; i < PAUSES; i++) {
-            faults.pauseLeader();
+          try (SdkLoad sdk = SdkLoad.startBehindLoadBalancer(faults.region(), directory)) {
+            faults.stopEachGracefully();
+            for (int i = 0; i < KILLS; i++) {
+              faults.killLeader();
+            }
+            for (int i = 0; i < PAUSES; i++) {
+              faults.pauseLeader();
+            }
+            sdk.stopWithoutErrors();
           }
         });
   }

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
@@ -51,12 +52,17 @@ record NetworkNamespace(String name, String host) implements ProcessNetwork {
 
   @Override
   public Socket socket() throws IOException {
-    CompletableFuture<Socket> created = new CompletableFuture<>();
+    return open(() -> SocketChannel.open(StandardProtocolFamily.INET).socket());
+  }
+
+  /// Calls `factory` on a thread in this namespace, to which the sockets that it opens belong.
+  <T> T open(Callable<T> factory) throws IOException {
+    CompletableFuture<T> created = new CompletableFuture<>();
     Thread.ofPlatform()
         .start(() -> {
           try {
             enter();
-            created.complete(SocketChannel.open(StandardProtocolFamily.INET).socket());
+            created.complete(factory.call());
           } catch (Throwable e) {
             created.completeExceptionally(e);
           }

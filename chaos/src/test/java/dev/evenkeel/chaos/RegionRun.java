@@ -6,6 +6,7 @@ import java.util.Random;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.opentest4j.TestAbortedException;
 
 /// Starts a cluster, runs a workload and a fault scenario against it, and verifies the result.
 final class RegionRun {
@@ -58,6 +59,8 @@ final class RegionRun {
           .as("the findings of the final scrub")
           .allMatch(region::isExpected);
       phases.end("final scrub");
+    } catch (TestAbortedException skipped) {
+      throw skipped;
     } catch (Exception | AssertionError e) {
       throw new AssertionError(Seed.repeat(test, seed) + "; " + e.getMessage(), e);
     }

@@ -32,8 +32,11 @@ class RegionTest {
         directory,
         Executable.SHIPPED,
         faults -> {
-          for (int round = 0; round < ROUNDS; round++) {
-            keepQuorum(faults);
+          try (SdkLoad sdk = SdkLoad.startBehindLoadBalancer(faults.region(), directory)) {
+            for (int round = 0; round < ROUNDS; round++) {
+              keepQuorum(faults);
+            }
+            sdk.stopWithoutErrors();
           }
           // An application's retries do not outlast the loss of a quorum.
           application.stop();

@@ -54,7 +54,7 @@ class RolloutTest {
   void aGoodBuildReplacesThePreviousReleaseWithoutAFailedRequest() throws Exception {
     builds.putAll(Map.of("old", Executable.previous(), "new", CURRENT));
     run(() -> {
-      try (SdkLoad application = new SdkLoad(region.node(ROUTER))) {
+      try (SdkLoad application = SdkLoad.startBehindLoadBalancer(region, directory)) {
         assertEnds(start("--dry-run"), 0, "stage 3 of 3: node 3 (zone c)", "Nothing was changed");
         assertThat(restarts).isEmpty();
 
@@ -74,7 +74,7 @@ class RolloutTest {
         assertEnds(cli("resume"), 0, "stage 3 passed", "The rollout of new is complete");
 
         assertThat(restarts).containsExactly("1 new", "2 new", "2 new", "3 new");
-        System.out.println("chaos: none of " + application.stop() + " SDK calls failed");
+        application.stopWithoutErrors();
         assertThat(call("DescribeUpgrade"))
             .contains("\"clusterVersion\":" + build("old").version(), "\"rollbackPossible\":true");
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.Json;
+import dev.evenkeel.platform.pem.PemCertificates;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.DynamoClient;
@@ -17,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +29,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 
 /// Nodes and a router with TLS and access keys, set up by `evenkeel init` and operated through the
 /// CLI. Indexes start at 0, and the router follows the nodes.
@@ -53,18 +63,34 @@ final class SecureCluster implements AutoCloseable {
   }
 
   SecureCluster(Path parent, String region, int nodes) throws Exception {
+    this(parent, region, nodes, 1, List.of());
+  }
+
+  /// Writes the files for nodes without a router, and for a [LoadBalancer] on the given port.
+  static SecureCluster withLoadBalancer(Path parent, int nodes, int port) throws Exception {
+    return new SecureCluster(
+        parent, "local", nodes, 0, List.of("--load-balancer", "localhost:" + port));
+  }
+
+  /// @param routers 0 or 1
+  /// @param options more arguments for `evenkeel init`
+  SecureCluster(Path parent, String region, int nodes, int routers, List<String> options)
+      throws Exception {
     this.directory = parent.resolve(region);
     this.region = region;
     this.nodes = nodes;
-    this.ports = new int[nodes + 1];
+    this.ports = new int[nodes + routers];
     List<String> init =
         new ArrayList<>(List.of("init", "--dir", directory.toString(), "--region", region));
     for (int node = 0; node < nodes; node++) {
       ports[node] = ServerProcess.freePort();
       init.add("localhost:" + ports[node] + ":" + ServerProcess.freePort());
     }
-    ports[nodes] = ServerProcess.freePort();
-    init.addAll(List.of("--router", "localhost:" + ports[nodes]));
+    if (routers > 0) {
+      ports[nodes] = ServerProcess.freePort();
+      init.addAll(List.of("--router", "localhost:" + ports[nodes]));
+    }
+    init.addAll(options);
     run(init.toArray(String[]::new));
     for (String line : Files.readAllLines(directory.resolve("client/env.sh"))) {
       if (line.startsWith("export ")) {
@@ -78,13 +104,13 @@ final class SecureCluster implements AutoCloseable {
     this.directory = directory;
     this.region = original.region;
     this.nodes = original.nodes;
-    this.ports = new int[nodes + 1];
+    this.ports = new int[original.ports.length];
     environment.putAll(original.environment);
   }
 
   /// Adds lines of the form `name=value` to the configuration file of every process.
   void configure(String... settings) throws IOException {
-    for (int node = 0; node <= nodes; node++) {
+    for (int node = 0; node < ports.length; node++) {
       Files.write(
           home(node).resolve("evenkeel.properties"), List.of(settings), StandardOpenOption.APPEND);
     }
@@ -92,7 +118,7 @@ final class SecureCluster implements AutoCloseable {
 
   /// Removes a setting from the configuration file of every process.
   void unset(String name) throws IOException {
-    for (int node = 0; node <= nodes; node++) {
+    for (int node = 0; node < ports.length; node++) {
       Path file = home(node).resolve("evenkeel.properties");
       Files.write(
           file,
@@ -114,7 +140,7 @@ final class SecureCluster implements AutoCloseable {
   }
 
   void launch() throws IOException {
-    for (int node = 0; node <= nodes; node++) {
+    for (int node = 0; node < ports.length; node++) {
       launch(node);
     }
   }
@@ -174,7 +200,7 @@ final class SecureCluster implements AutoCloseable {
   SecureCluster cloneTo(Path target) throws Exception {
     copy(directory, target);
     SecureCluster clone = new SecureCluster(target, this);
-    for (int node = 0; node <= nodes; node++) {
+    for (int node = 0; node < ports.length; node++) {
       clone.ports[node] = ServerProcess.freePort();
       String from = Integer.toString(ports[node]);
       String to = Integer.toString(clone.ports[node]);
@@ -205,6 +231,11 @@ final class SecureCluster implements AutoCloseable {
     Objects.requireNonNull(processes.remove(node)).destroyForcibly().onExit().join();
   }
 
+  /// Pauses a process with SIGSTOP, or resumes it with SIGCONT if `paused` is false.
+  void pause(int node, boolean paused) throws IOException, InterruptedException {
+    ServerProcess.pause(Objects.requireNonNull(processes.get(node)), paused);
+  }
+
   void killAndRestart(int node) throws IOException {
     kill(node);
     launch(node);
@@ -214,6 +245,11 @@ final class SecureCluster implements AutoCloseable {
   String output(int node) throws IOException {
     Path file = home(node).resolve("output");
     return Files.exists(file) ? Files.readString(file) : "";
+  }
+
+  /// Returns the directory that `evenkeel init` has written.
+  Path directory() {
+    return directory;
   }
 
   Path home(int node) {
@@ -236,6 +272,27 @@ final class SecureCluster implements AutoCloseable {
         Duration.ofMinutes(1));
   }
 
+  /// Returns a builder that has the cluster's CA and first key, and otherwise the SDK's defaults.
+  DynamoDbClientBuilder sdk(int port) throws IOException, GeneralSecurityException {
+    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+    trusted.load(null, null);
+    trusted.setCertificateEntry(
+        "ca", PemCertificates.read(directory.resolve("client/ca.crt")).getFirst());
+    TrustManagerFactory trust =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(trusted);
+    return DynamoDbClient.builder()
+        .httpClientBuilder(
+            Apache5HttpClient.builder().tlsTrustManagersProvider(trust::getTrustManagers))
+        .endpointOverride(URI.create("https://localhost:" + port))
+        .region(Region.of(region))
+        .credentialsProvider(
+            StaticCredentialsProvider.create(
+                AwsBasicCredentials.create(
+                    environment.getOrDefault("AWS_ACCESS_KEY_ID", ""),
+                    environment.getOrDefault("AWS_SECRET_ACCESS_KEY", ""))));
+  }
+
   /// Sends a request to a process. Thread-safe, because each call uses a copy of the client.
   ///
   /// @param members the members of the JSON body, with single quotes for double quotes
@@ -256,7 +313,7 @@ final class SecureCluster implements AutoCloseable {
         LIMIT,
         "table " + table,
         () -> {
-          var described = call(nodes, "DescribeTable", "'TableName':'" + table + "'");
+          var described = call(ports.length - 1, "DescribeTable", "'TableName':'" + table + "'");
           return Responses.text(Responses.members(described.get("Table")).get("TableStatus"))
               .equals("ACTIVE");
         });
@@ -266,7 +323,7 @@ final class SecureCluster implements AutoCloseable {
   long count(String table) throws Exception {
     return Responses.number(
         call(
-                nodes,
+                ports.length - 1,
                 "Scan",
                 "'TableName':'%s','Select':'COUNT','ConsistentRead':true".formatted(table))
             .get("Count"));
@@ -325,7 +382,7 @@ final class SecureCluster implements AutoCloseable {
   @Override
   public void close() throws IOException {
     processes.values().forEach(process -> process.destroyForcibly().onExit().join());
-    for (int node = 0; node <= nodes; node++) {
+    for (int node = 0; node < ports.length; node++) {
       ServerLog.assertClean(output(node), hasDamagedFiles);
     }
   }

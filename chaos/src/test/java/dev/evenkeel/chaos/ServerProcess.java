@@ -199,6 +199,10 @@ public final class ServerProcess implements AutoCloseable {
 
   /// Pauses the process with SIGSTOP, or resumes it with SIGCONT if `paused` is false.
   void pause(boolean paused) throws IOException, InterruptedException {
+    pause(process, paused);
+  }
+
+  static void pause(Process process, boolean paused) throws IOException, InterruptedException {
     String pid = Long.toString(process.pid());
     int code = new ProcessBuilder("kill", paused ? "-STOP" : "-CONT", pid).start().waitFor();
     if (code != 0) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Upgrades three nodes and a router from the previous release under load, rolls them back,
 /// upgrades them again and finalizes the upgrade. In each pass, one node is killed instead of shut
-/// down.
+/// down. The Java SDK behind HAProxy must see no error.
 ///
 /// With `-Dchaos.long=true`, the load is heavier, every mix of versions runs for a while, and a
 /// random process is also killed in every mix.
@@ -84,7 +84,8 @@ class UpgradeTest {
     }
 
     void run() throws Exception {
-      try (RetryingClient client = new RetryingClient(region, ROUTER)) {
+      try (RetryingClient client = new RetryingClient(region, ROUTER);
+          SdkLoad sdk = SdkLoad.startBehindLoadBalancer(region, directory)) {
         table.create(client);
         checkSettings();
         Backup byPrevious = backUp(client);
@@ -113,6 +114,7 @@ class UpgradeTest {
         assertThat(transfers.importAs("imported", export).items(client)).isEqualTo(exported);
         restarts.start(0, current);
         restarts.assertAllRunning();
+        sdk.stopWithoutErrors();
       } finally {
         restarts.printLogs();
       }
