@@ -3,6 +3,7 @@ package dev.evenkeel.service.archive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.storage.Cursor;
@@ -56,6 +57,7 @@ public final class ArchiveSamples {
       case "archives/#" ->
           new Decoded(path[1]).writesText(name, () -> ArchiveIdentity.marker(path[1]));
       case "backups/#-#/#-#/#" -> chunk(records().stream().map(BinaryItem::wrap).toList());
+      case "imports/#-#/objects-#/#" -> bulkPutObjects();
       case "recoveries/#" -> {
         ClusterId cluster = ClusterId.parse(new String(content, UTF_8));
         FencedArchive.fence(written, cluster);
@@ -87,6 +89,16 @@ public final class ArchiveSamples {
       case "regions/#/rehearsals/#" -> new Decoded(new String(content, StandardCharsets.UTF_8));
       default -> throw Sample.unknown("the object " + pattern);
     };
+  }
+
+  /// Each record has the key and the size of an input object.
+  private Decoded bulkPutObjects() throws IOException {
+    List<Object> values = new ArrayList<>();
+    for (byte[] record : records()) {
+      WireReader in = new WireReader(record);
+      values.add(List.of(in.text(), in.int64()));
+    }
+    return compressed(values, () -> ChunkedObject.write(sink, directory(), 0, records()));
   }
 
   private Decoded logBatch() throws IOException {

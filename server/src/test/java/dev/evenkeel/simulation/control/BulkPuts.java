@@ -113,6 +113,8 @@ public record BulkPuts(Calls calls, Bucket bucket) {
   ///
   /// @param fault disturbs the region while the first runs
   void check(Runnable fault) {
+    // An upgrade from a version that has bulk puts has left one in the list.
+    int earlier = listed().size();
     calls.create("loaded");
     uploadItems("loaded", 20);
     String job = start(request("loaded", "first", ""));
@@ -122,7 +124,11 @@ public record BulkPuts(Calls calls, Bucket bucket) {
     String second = start(request("loaded", "second", ""));
     calls.okOr("ValidationException", "CancelBulkOperation", second);
     awaitEnd(second);
-    assertThat(Calls.members(calls.ok("ListBulkOperations", "{}"), "BulkOperationArn")).hasSize(2);
+    assertThat(listed()).hasSize(earlier + 2);
     calls.delete("loaded");
+  }
+
+  private List<String> listed() {
+    return Calls.members(calls.ok("ListBulkOperations", "{}"), "BulkOperationArn");
   }
 }
