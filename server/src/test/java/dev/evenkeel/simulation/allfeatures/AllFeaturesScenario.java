@@ -58,7 +58,9 @@ public final class AllFeaturesScenario {
   private void start() {
     int version = plan.isUpgraded() ? Feature.NEWEST - 1 : Feature.NEWEST;
     for (String name : REGIONS.subList(0, plan.regions())) {
-      int nodes = all.clusters.isEmpty() ? 3 : 1;
+      // A stand-in needs a spare node.
+      int firstNodes = plan.has(Trouble.STALLED_RETURN) ? 4 : 3;
+      int nodes = all.clusters.isEmpty() ? firstNodes : 1;
       Cluster cluster =
           Cluster.start(all, name, nodes, Cluster.ArchiveBucket.create(all.simulator), version);
       all.clusters.add(cluster);
