@@ -78,6 +78,15 @@ class ArchitectureTest {
     assertThat(sources.unfinished()).isEmpty();
   }
 
+  /// A factory of its own would keep the names of everything that it has parsed.
+  @Test
+  void jsonParsersAreCreatedInOnePlace() {
+    assertThat(new SourceRules(SOURCES).matching(text -> text.contains(".createParser(")))
+        .singleElement()
+        .asString()
+        .endsWith("JsonParsers.java");
+  }
+
   /// The others implement `Disk` and `ObjectStore`, and swap a link in a game day.
   @Test
   void filesAreReplacedInOneWay() {

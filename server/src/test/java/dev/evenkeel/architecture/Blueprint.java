@@ -123,7 +123,7 @@ final class Blueprint {
     allow("service.globaltable.send", "service.globaltable.peer", "replication.storagenode");
     allow("service.globaltable", "service.globaltable.peer");
 
-    allow("frontend.api.wire", "data.expression", "data.admin");
+    allow("frontend.api.wire", "platform.text", "data.expression", "data.admin");
     allow("frontend.api.capacity", "cluster.admission");
     allow("frontend.policy", "frontend.api.wire");
     allow("frontend.api", "frontend.policy", "cluster.catalogue");
@@ -198,7 +198,7 @@ final class Blueprint {
     allow("config", "platform.encryption");
 
     // The client works with any DynamoDB endpoint and knows nothing about the server.
-    allow("tools.client", "platform.pem", "data.admin");
+    allow("tools.client", "platform.text", "platform.pem", "data.admin");
     allow("tools.template", "tools.client");
     allow("tools.transfer", "tools.template", "platform.file");
     allow("tools.stream", "tools.client", "data.stream");
@@ -249,6 +249,7 @@ final class Blueprint {
     LIBRARIES.put(
         "tools.jackson",
         Set.of(
+            "platform.text",
             "data.admin",
             "control.testing",
             "control.trigger",

@@ -1,6 +1,7 @@
 package dev.evenkeel.control.trigger;
 
 import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.platform.text.JsonParsers;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.HashSet;
@@ -14,7 +15,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
@@ -23,12 +23,13 @@ import tools.jackson.core.json.JsonFactory;
 public final class EventFilter {
   public static final int PATTERN_CHARS_MAX = 4_096;
 
-  private static final JsonFactory JSON =
-      JsonFactory.builder()
-          .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
-          .streamReadConstraints(
-              StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
-          .build();
+  private static final JsonParsers PARSERS =
+      new JsonParsers(options ->
+          options
+              .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+              .streamReadConstraints(
+                  StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build()));
+  private static final JsonFactory GENERATORS = new JsonFactory();
 
   /// Bounds the time that wildcards can add to each character of a record.
   private static final int COMPLEXITY_MAX = 20;
@@ -113,8 +114,8 @@ public final class EventFilter {
   /// thousands of others in memory.
   private String namedMembers(byte[] record) {
     StringWriter text = new StringWriter();
-    try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), record);
-        JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+    try (JsonParser in = PARSERS.open(record);
+        JsonGenerator out = GENERATORS.createGenerator(ObjectWriteContext.empty(), text)) {
       while (in.nextToken() != null) {
         if (in.hasToken(JsonToken.PROPERTY_NAME)
             && (in.currentName().length() > PATTERN_CHARS_MAX

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.platform.text.JsonParsers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
@@ -10,7 +11,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
@@ -22,6 +22,7 @@ final class KeyFileFormat {
   private static final int VERSION_WITH_GRANTS = 2;
 
   private static final JsonFactory JSON = new JsonFactory();
+  private static final JsonParsers PARSERS = new JsonParsers(options -> options);
 
   private KeyFileFormat() {}
 
@@ -67,7 +68,7 @@ final class KeyFileFormat {
 
   /// @throws IOException if the content is malformed or a secret cannot be decrypted
   static KeyRing parse(byte[] content, SecretBox box) throws IOException {
-    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), content)) {
+    try (JsonParser json = PARSERS.open(content)) {
       require(json.nextToken() == JsonToken.START_OBJECT, "expected a JSON object");
       Map<String, KeyRing.Change> changes = new LinkedHashMap<>();
       boolean hasKeys = false;

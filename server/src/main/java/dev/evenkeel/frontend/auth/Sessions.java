@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.auth;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.text.JsonParsers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -13,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Console sessions. The user enters an access key once, and the browser stores a cookie from which
 /// the secret cannot be recovered.
@@ -26,7 +25,7 @@ import tools.jackson.core.json.JsonFactory;
 /// Any node that has the key can verify a session. It has the key's permissions, and ends when it
 /// expires, when its key is removed, or when the user signs out.
 public final class Sessions implements Authenticator {
-  private static final JsonFactory JSON = new JsonFactory();
+  private static final JsonParsers PARSERS = new JsonParsers(options -> options);
   private static final String COOKIE = "evenkeel-session=";
   private static final Duration SESSION_DURATION = Duration.ofHours(12);
   private static final String PURPOSE = "evenkeel console session\n";
@@ -236,7 +235,7 @@ public final class Sessions implements Authenticator {
     static Credentials read(byte[] body) {
       String id = "";
       String secret = "";
-      try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), body)) {
+      try (JsonParser json = PARSERS.open(body)) {
         json.nextToken();
         while (json.nextToken() == JsonToken.PROPERTY_NAME) {
           String name = json.currentName();

@@ -12,7 +12,7 @@
 /// [FileEncoding] detects the encoding of files that are too large to hold in memory. [Decoding]
 /// finds the lines of such a file that are invalid in a given encoding.
 ///
-/// Interpreting the text is left to the callers.
+/// Interpreting the text is left to the callers, which get their JSON parsers from [JsonParsers].
 @NullMarked
 package dev.evenkeel.platform.text;
 

@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Numbers;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.platform.text.JsonParsers;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -20,7 +21,6 @@ import tools.jackson.core.JsonEncoding;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.TokenStreamLocation;
@@ -33,14 +33,14 @@ public final class JsonText {
   /// Larger than any response or item.
   private static final int CHARS_MAX = 64 * 1024 * 1024;
 
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .streamReadConstraints(
+  private static final JsonParsers PARSERS =
+      new JsonParsers(options ->
+          options.streamReadConstraints(
               StreamReadConstraints.builder()
                   .maxStringLength(CHARS_MAX)
                   .maxNameLength(CHARS_MAX)
-                  .build())
-          .build();
+                  .build()));
+  private static final JsonFactory GENERATORS = new JsonFactory();
 
   private static final Pattern PARSER_ADVICE =
       Pattern.compile("(: enable `|: maybe a |: was expecting \\(| \\((?!')).*", Pattern.DOTALL);
@@ -59,7 +59,7 @@ public final class JsonText {
   /// @param firstLine the line of the file on which `text` starts
   public static AttributeValue parse(String text, long firstLine) throws SyntaxException {
     try {
-      return readSingleValue(FACTORY.createParser(ObjectReadContext.empty(), text));
+      return readSingleValue(PARSERS.open(text));
     } catch (JacksonException e) {
       throw new SyntaxException(problem(e, text) + location(e.getLocation(), firstLine));
     }
@@ -68,7 +68,7 @@ public final class JsonText {
   /// Parses UTF-8 bytes that contain exactly one JSON value.
   public static AttributeValue parse(byte[] text) throws SyntaxException {
     try {
-      return readSingleValue(FACTORY.createParser(ObjectReadContext.empty(), text));
+      return readSingleValue(PARSERS.open(text));
     } catch (JacksonException e) {
       throw new SyntaxException(problem(e, "") + location(e.getLocation(), 1));
     }
@@ -195,7 +195,7 @@ public final class JsonText {
 
   /// Returns a generator that writes UTF-8.
   public static JsonGenerator generator(OutputStream out) {
-    return FACTORY.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);
+    return GENERATORS.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);
   }
 
   /// Writes a value as plain JSON. Sets become arrays and binary values become Base64 strings.

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.client;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.platform.text.JsonParsers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -23,12 +24,12 @@ import tools.jackson.core.json.JsonFactory;
 /// A JSON value that is still text. Bulk transfers keep pages of items in this form, because a
 /// decoded page can need a hundred times as much memory.
 public final class RawJson {
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-          .streamReadConstraints(
-              StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
-          .build();
+  private static final JsonParsers PARSERS =
+      new JsonParsers(options ->
+          options
+              .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+              .streamReadConstraints(
+                  StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build()));
 
   /// The process decodes this much text at a time, or a single larger value.
   private static final int DECODED_BYTES_MAX = 1 << 20;
@@ -75,7 +76,7 @@ public final class RawJson {
   }
 
   private void split(JsonToken start, BiConsumer<String, RawJson> parts) throws InvalidException {
-    try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), text, offset, length)) {
+    try (JsonParser json = PARSERS.open(ObjectReadContext.empty(), text, offset, length)) {
       if (json.nextToken() != start) {
         throw new InvalidException("expected " + start.asString());
       }

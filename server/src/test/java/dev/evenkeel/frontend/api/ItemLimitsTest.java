@@ -148,6 +148,13 @@ final class ItemLimitsTest {
   }
 
   @Test
+  void jsonBeyondTheParsersLimitsNamesTheCause() {
+    assertThat(database.rejection("PutItem", item(nested(320)))).isEqualTo(TOO_DEEP);
+    assertThat(database.rejection("Scan", "'Limit':" + "1".repeat(2_000)))
+        .isEqualTo("SerializationException: A number has more than 1000 digits");
+  }
+
+  @Test
   void allowsValuesInside31NestedMaps() {
     for (String value : new String[] {"{'S':'x'}", "{'SS':['x']}", "{'NULL':true}", "{'L':[]}"}) {
       database.ok("PutItem", item(around(value, 31)));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.platform.text.JsonParsers;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
@@ -24,16 +25,16 @@ public final class Json {
 
   private static final int NUMBER_CHARS_MAX = 1_000;
 
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .streamReadConstraints(
+  private static final JsonParsers PARSERS =
+      new JsonParsers(options ->
+          options.streamReadConstraints(
               StreamReadConstraints.builder()
                   .maxNestingDepth(NESTING_MAX)
                   .maxNumberLength(NUMBER_CHARS_MAX)
                   .maxNameLength(Limits.BODY_BYTES_MAX)
                   .maxStringLength(Limits.BODY_BYTES_MAX)
-                  .build())
-          .build();
+                  .build()));
+  private static final JsonFactory GENERATORS = new JsonFactory();
 
   private Json() {}
 
@@ -48,11 +49,11 @@ public final class Json {
     if (looksLikeUtf16(body) || !UnicodeText.isWellFormed(body)) {
       throw malformed();
     }
-    return FACTORY.createParser(context, body, 0, body.length);
+    return PARSERS.open(context, body, 0, body.length);
   }
 
   static JsonGenerator generator(OutputStream out) {
-    return FACTORY.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);
+    return GENERATORS.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);
   }
 
   /// Extracts a member from an already parsed body, as compact JSON.
@@ -74,6 +75,13 @@ public final class Json {
   /// Returns the error for invalid JSON. As on AWS, it has no message.
   static ApiException malformed() {
     return ApiException.of(ApiException.Kind.SERIALIZATION, null);
+  }
+
+  /// Returns the error for valid JSON at which the parser has reached one of its limits.
+  static ApiException beyondLimits(JsonParser parser) {
+    return parser.streamReadContext().getNestingDepth() >= NESTING_MAX
+        ? ApiException.nestedTooDeeply()
+        : ApiException.serialization("A number has more than " + NUMBER_CHARS_MAX + " digits");
   }
 
   static ApiException duplicate(String name) {

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.wire;
 
+import dev.evenkeel.platform.text.JsonParsers;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
@@ -22,19 +22,20 @@ import tools.jackson.core.json.JsonFactory;
 /// `String`, `BigDecimal`, `Boolean` and null.
 public final class JsonTree {
   private static final int NESTING_MAX = 20;
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .streamReadConstraints(
-              StreamReadConstraints.builder().maxNestingDepth(NESTING_MAX).build())
-          .build();
+  private static final JsonParsers PARSERS =
+      new JsonParsers(options ->
+          options
+              .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+              .streamReadConstraints(
+                  StreamReadConstraints.builder().maxNestingDepth(NESTING_MAX).build()));
+  private static final JsonFactory GENERATORS = new JsonFactory();
 
   private JsonTree() {}
 
   /// @throws JacksonException if the text is invalid JSON, has a duplicate member or is nested too
   ///   deeply
   public static @Nullable Object read(String text) {
-    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+    try (JsonParser parser = PARSERS.open(text)) {
       @Nullable JsonToken first = parser.nextToken();
       if (first == null) {
         throw new StreamReadException(parser, "no value");
@@ -50,7 +51,7 @@ public final class JsonTree {
   /// Serializes a value without whitespace.
   public static String write(@Nullable Object value) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
+    try (JsonGenerator generator = GENERATORS.createGenerator(ObjectWriteContext.empty(), text)) {
       write(value, generator);
     }
     return text.toString();

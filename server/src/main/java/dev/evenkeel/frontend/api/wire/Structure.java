@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 /// A structure of named members: an operation's input or a part of it. Declare it once, as a
 /// constant, with its members in service model order.
@@ -106,13 +107,21 @@ public final class Structure extends Shape<Members> {
       if (first == null) {
         throw Json.malformed();
       }
-      Members read = read(parser, true);
+      Members read = readWithinLimits(parser);
       if (parser.nextToken() != null) {
         throw Json.malformed();
       }
       return read;
     } catch (JacksonException _) {
       throw Json.malformed();
+    }
+  }
+
+  private Members readWithinLimits(JsonParser parser) {
+    try {
+      return read(parser, true);
+    } catch (StreamConstraintsException _) {
+      throw Json.beyondLimits(parser);
     }
   }
 
