@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 public final class StreamBounds {
   /// Every page of changes lists its shards, so their number needs a limit.
-  private static final int SHARDS_MAX = 1_000;
+  public static final int SHARDS_MAX = 1_000;
 
   private static final int START = 0;
   private static final int END = 1;

@@ -52,8 +52,9 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
 
   /// @param applied the partition's applied slot when the shard was read
   /// @param firstMicros the commit time of its first record, or 0 if that has been trimmed
+  /// @param count the number of the stream's shards in the partition
   private record OpenShard(
-      long applied, StreamSettings stream, ShardStart start, long firstMicros) {}
+      long applied, StreamSettings stream, ShardStart start, long firstMicros, int count) {}
 
   /// @param lifetime zero while shards must not roll over
   /// @param retention the retention period of streams, which limits the lifetime
@@ -109,8 +110,7 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
 
   private void closeIfOlder(StorageReplica replica, Duration age) throws IOException {
     @Nullable OpenShard shard = openShard(replica);
-    if (shard == null
-        || shard.firstMicros > replica.clocks().wallMicros() - TimeUnit.MICROSECONDS.convert(age)) {
+    if (shard == null || !isDue(shard, age, replica.clocks().wallMicros())) {
       return;
     }
     @Nullable Table table = catalogue.owner(replica.partition().table());
@@ -122,6 +122,17 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
           clock.monotonicNanos() + Request.DEADLINE.toNanos(),
           _ -> {});
     }
+  }
+
+  /// A short lifetime would reach the limit on a partition's shards before the first of them has
+  /// expired, and the open shard would then never end. Once half of the limit is used, shards
+  /// therefore last long enough to spread most of the other half over the retention period.
+  private boolean isDue(OpenShard shard, Duration age, long nowMicros) {
+    Duration lasting =
+        shard.count < StreamBounds.SHARDS_MAX / 2
+            ? age
+            : Collections.max(List.of(age, retention.dividedBy(StreamBounds.SHARDS_MAX * 2 / 5)));
+    return shard.firstMicros <= nowMicros - TimeUnit.MICROSECONDS.convert(lasting);
   }
 
   private @Nullable OpenShard openShard(StorageReplica replica) throws IOException {
@@ -139,7 +150,11 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
     }
     shard =
         new OpenShard(
-            applied, span.settings(), span.lastShard(), firstMicros(replica, span.lastShard()));
+            applied,
+            span.settings(),
+            span.lastShard(),
+            firstMicros(replica, span.lastShard()),
+            span.shards().size());
     known.put(replica.group(), shard);
     return shard;
   }

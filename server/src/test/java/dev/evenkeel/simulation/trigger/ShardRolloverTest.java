@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -349,6 +350,24 @@ class ShardRolloverTest {
           .as("round trips")
           .isLessThan(20);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("long")
+  void aShortLifetimeSlowsDownBeforeThePartitionHasTooManyShards() {
+    table.calls.ok("SetSetting", "{'Name':'shard-lifetime','Value':'1s'}");
+    for (int i = 0; i < 1_100; i++) {
+      table.put("a", "value" + i);
+      table.calls.sleep(2 * SECOND);
+    }
+    int before = shards().size();
+
+    table.putAll("a");
+    table.calls.sleep(240 * SECOND);
+
+    assertThat(before).isBetween(500, 520);
+    assertThat(shards()).hasSizeGreaterThan(before);
   }
 
   @Test
