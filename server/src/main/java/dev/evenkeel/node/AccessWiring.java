@@ -1,11 +1,19 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.cluster.catalogue.IamStore;
+import dev.evenkeel.cluster.catalogue.Room;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.AuditLog;
+import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.runtime.RotatingLog;
 import dev.evenkeel.platform.telemetry.Field;
@@ -103,5 +111,24 @@ final class AccessWiring {
     } finally {
       connection.disconnect();
     }
+  }
+
+  static Iam iam(
+      Environment environment,
+      RegionView region,
+      Database.Options options,
+      IamStore identities,
+      Room room) {
+    Clock time = region.peers().agreedTime();
+    Authorizer authorizer =
+        new Authorizer(
+            region.catalogue(),
+            new Arns(options.region()),
+            time,
+            new AuditLog(environment, options.iam().audit()),
+            () -> options.iam().home().get().map(Iam::authorizer),
+            environment.memory().heap().cache());
+    return new Iam(
+        environment, time, options.iam(), identities, authorizer, room, Wiring::unexpected);
   }
 }

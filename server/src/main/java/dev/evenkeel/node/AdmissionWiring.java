@@ -4,14 +4,18 @@ import dev.evenkeel.cluster.admission.RouterBuckets;
 import dev.evenkeel.cluster.admission.UsageReporter;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Connects admission control to the catalogue and to the local nodes.
@@ -23,7 +27,7 @@ record AdmissionWiring(Environment environment, LocalNodes nodes, Catalogue cata
     runner.start(new UsageReporter(buckets, new AdmissionServers(nodes), this::ageSeconds).task());
     limitPartitions(enforces.getAsBoolean());
     nodes.forEach(node -> node.limits().markInternal(this::isInternal));
-    return new TableAdmission(buckets, environment.clock(), enforces, nodes::limits, telemetry);
+    return new TableAdmission(buckets, environment, enforces, nodes::limits, telemetry);
   }
 
   void limitPartitions(boolean enforces) {
@@ -47,5 +51,16 @@ record AdmissionWiring(Environment environment, LocalNodes nodes, Catalogue cata
     long millis =
         table == null ? 0 : environment.clock().wallMillis() - table.identity().createdMillis();
     return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, millis));
+  }
+
+  /// Returns the source of a table's hot keys in the whole region.
+  static LongFunction<List<KeyUsage>> hotKeys(
+      TableAdmission admission, LocalNodes nodes, boolean isMultiProcess) {
+    if (!isMultiProcess) {
+      return table -> KeyUsage.top(admission.hot().of(table));
+    }
+    HotKeyCollector collector = nodes.peers().hotKeyCollector();
+    collector.setLocalUsage(admission.hot()::of);
+    return collector::collect;
   }
 }

@@ -33,7 +33,7 @@ final class InitDirectory {
     TestSession.@Nullable Snapshot snapshot = session == null ? null : session.initialState();
     if (snapshot != null) {
       try {
-        snapshot.load(database);
+        snapshot.loader().accept(database);
       } catch (ApiException e) {
         throw CommandException.failure(String.valueOf(e.getMessage()));
       }
@@ -45,16 +45,18 @@ final class InitDirectory {
   /// Copies the tables, items and triggers. Blocks.
   ///
   /// @throws ApiException if that fails
-  static TestSession.Snapshot snapshot(Dispatcher database) {
-    SavedTables saved = attempt("save", database, SavedTables::take);
-    return empty ->
-        attempt(
-            "load",
-            empty,
-            server -> {
-              saved.load(server);
-              return saved;
-            });
+  static TestSession.Snapshot snapshot(Dispatcher database, long freeBytes) {
+    SavedTables saved = attempt("save", database, server -> SavedTables.take(server, freeBytes));
+    return new TestSession.Snapshot(
+        saved.bytes(),
+        empty ->
+            attempt(
+                "load",
+                empty,
+                server -> {
+                  saved.load(server);
+                  return saved;
+                }));
   }
 
   private interface Step {

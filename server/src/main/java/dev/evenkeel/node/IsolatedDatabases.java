@@ -9,6 +9,9 @@ import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.auth.RequestHead;
 import dev.evenkeel.frontend.http.Backend;
 import dev.evenkeel.frontend.http.Regions;
+import dev.evenkeel.platform.memory.Heap;
+import dev.evenkeel.platform.memory.HeapShare;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -33,19 +37,27 @@ final class IsolatedDatabases implements AutoCloseable {
 
   private static final Pattern NAME = Pattern.compile("[^/]{1,128}/([a-z0-9][a-z0-9-]{0,62})");
 
+  /// An empty database, with the stacks of its virtual threads.
+  private static final long DATABASE_BYTES = 3L << 19;
+
   @FunctionalInterface
   interface Opener {
     ResettableServer open(String region, Consumer<Runnable> stoppable) throws CommandException;
   }
 
   private final ReentrantLock lock = new ReentrantLock();
+  private final ResettableServer first;
   private final int databasesMax;
   private final Opener opener;
   private final Map<String, CompletableFuture<ResettableServer>> databases = new HashMap<>();
   private final Map<String, Runnable> stops = new HashMap<>();
+  private final Heap heap = RealEnvironment.heap();
+  private final AtomicInteger count = new AtomicInteger();
+  private final HeapShare.Holder memory = heap.tables().track(() -> count.get() * DATABASE_BYTES);
   private boolean isClosed;
 
-  IsolatedDatabases(int databasesMax, Opener opener) {
+  IsolatedDatabases(ResettableServer first, int databasesMax, Opener opener) {
+    this.first = first;
     this.databasesMax = databasesMax;
     this.opener = opener;
   }
@@ -94,13 +106,31 @@ final class IsolatedDatabases implements AutoCloseable {
                     + databasesMax
                     + " databases; use an earlier access key and region, or raise --isolated-databases"));
       }
+      if (heap.tables().reservedBytes() + DATABASE_BYTES > heap.tables().capacity()
+          || heap.freeForItems() < DATABASE_BYTES) {
+        return CompletableFuture.failedFuture(
+            ApiException.validation(
+                "The server has no memory for more than "
+                    + databases.size()
+                    + " databases; use an earlier access key and region, or raise --memory"));
+      }
       CompletableFuture<ResettableServer> opened = new CompletableFuture<>();
       databases.put(name, opened);
+      onCountChanged();
       warnOfOtherRegions(name);
       Thread.ofVirtual().name("isolated-database").start(() -> run(name, parts.group(1), opened));
       return opened;
     } finally {
       lock.unlock();
+    }
+  }
+
+  /// All databases, including the first, divide one share of the heap among their request logs.
+  private void onCountChanged() {
+    count.set(databases.size());
+    first.limitRequestLog(databases.size() + 1);
+    for (CompletableFuture<ResettableServer> each : databases.values()) {
+      var _ = each.thenAccept(server -> server.limitRequestLog(count.get() + 1));
     }
   }
 
@@ -166,6 +196,7 @@ final class IsolatedDatabases implements AutoCloseable {
     try {
       databases.remove(name);
       stops.remove(name);
+      onCountChanged();
     } finally {
       lock.unlock();
     }
@@ -177,6 +208,7 @@ final class IsolatedDatabases implements AutoCloseable {
     lock.lock();
     try {
       isClosed = true;
+      memory.close();
       all = List.copyOf(stops.values());
     } finally {
       lock.unlock();

@@ -88,13 +88,13 @@ record MonitoringWiring(
         .forEach((name, pool) -> {
           telemetry.gauge(
               "memory.reserved.bytes",
-              "Memory that large work has reserved.",
+              "Memory that is reserved in a part of the heap.",
               pool::reservedBytes,
               "pool",
               name);
           telemetry.gauge(
               "memory.capacity.bytes",
-              "Memory that large work may share.",
+              "The limit of a part of the heap.",
               pool::capacity,
               "pool",
               name);

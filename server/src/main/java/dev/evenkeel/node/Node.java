@@ -564,7 +564,7 @@ final class Node implements Launcher.Running {
         iam,
         globalOptions(agreedTime(opened)),
         triggers,
-        VectorMemory.Limits.of(Runtime.getRuntime().maxMemory()),
+        VectorMemory.Limits.of(RealEnvironment.heap().vectors().capacity()),
         CrashGuard.PAUSES,
         testSession(),
         settings.testing().isLikeAws(),

@@ -9,6 +9,8 @@ import dev.evenkeel.frontend.http.Backend;
 import dev.evenkeel.frontend.http.HttpEndpoint;
 import dev.evenkeel.frontend.http.HttpOptions;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.platform.memory.Heap;
+import dev.evenkeel.platform.memory.HeapShare;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
@@ -49,6 +51,11 @@ final class ResettableServer implements Launcher.Running {
 
   private final Map<String, TestSession> sessions = new ConcurrentHashMap<>();
 
+  private final HeapShare.Holder savedStates =
+      RealEnvironment.heap()
+          .items()
+          .track(() -> sessions.values().stream().mapToLong(TestSession::savedBytes).sum());
+
   private final Set<String> initWarnings;
 
   /// The endpoint of the process if this is one of its [IsolatedDatabases]; otherwise null.
@@ -79,7 +86,7 @@ final class ResettableServer implements Launcher.Running {
     this.isolated =
         databasesMax == 0 || borrowed != null
             ? null
-            : new IsolatedDatabases(databasesMax, this::openIsolated);
+            : new IsolatedDatabases(this, databasesMax, this::openIsolated);
   }
 
   static ResettableServer open(Settings settings, Opener opener, Consumer<Runnable> stoppable)
@@ -119,14 +126,29 @@ final class ResettableServer implements Launcher.Running {
 
   TestSession session(String region) {
     return sessions.computeIfAbsent(
-        region, _ -> new TestSession(RealEnvironment.CLOCK, this::snapshot, initWarnings));
+        region,
+        _ -> {
+          TestSession session =
+              new TestSession(RealEnvironment.CLOCK, this::snapshot, initWarnings);
+          session.limitRequestLog(requestLogBytes(Math.max(1, settings.regions().size())));
+          return session;
+        });
+  }
+
+  /// @param databases how many databases the process has
+  void limitRequestLog(int databases) {
+    sessions.values().forEach(session -> session.limitRequestLog(requestLogBytes(databases)));
+  }
+
+  private static long requestLogBytes(int databases) {
+    return RealEnvironment.heap().bytes() / Heap.PER_REQUEST_LOGS / databases;
   }
 
   private TestSession.Snapshot snapshot() {
     if (!settings.regions().isEmpty()) {
       throw ApiException.validation("A server with --regions cannot save its state or run a sweep");
     }
-    return InitDirectory.snapshot(dispatcher());
+    return InitDirectory.snapshot(dispatcher(), RealEnvironment.heap().freeForItems());
   }
 
   Guarded guard(Backend backend) {
@@ -195,7 +217,8 @@ final class ResettableServer implements Launcher.Running {
           DataDirectory.clearAtNextOpening(region.directory);
         }
       }
-      if (!settings.inMemory()) {
+      // In memory, the old nodes can close afterwards, unless the new ones need their room.
+      if (!settings.inMemory() || !RealEnvironment.heap().hasRoomForCopy()) {
         old.close();
       }
       openNodes();
@@ -255,6 +278,7 @@ final class ResettableServer implements Launcher.Running {
   @Override
   public void close() {
     stop.request();
+    savedStates.close();
     if (borrowed == null) {
       regions.values().parallelStream().forEach(region -> region.endpoint.close());
     } else {

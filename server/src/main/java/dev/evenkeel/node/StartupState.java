@@ -12,12 +12,14 @@ import dev.evenkeel.control.autoadmin.table.Bootstrap;
 import dev.evenkeel.control.autoadmin.table.CapacityDecision;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.control.autoadmin.table.RolloverDecision;
+import dev.evenkeel.control.memory.HeapLimits;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.node.Database.Options;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.memory.Heap;
 import dev.evenkeel.platform.task.LogThrottle;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -46,9 +48,10 @@ record StartupState(
   /// Reads the state, initializing it in a new region. Blocks.
   ///
   /// @throws ApiException if the system partition does not respond
-  /// @throws IOException if the system partition belongs to another cluster
+  /// @throws IOException if the system partition belongs to another cluster, or does not fit
   private static StartupState of(
       SystemPartition system,
+      Heap heap,
       Options options,
       boolean isMultiProcess,
       RandomGenerator random,
@@ -68,6 +71,7 @@ record StartupState(
     boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
     boolean rollsShards = RolloverDecision.isDefault(system, cluster.versionMin());
     LedgerBootstrap.decide(system, options.partitions());
+    HeapLimits.requireLoadable(system, heap);
     Catalogue catalogue = Catalogue.open(system);
     RegionHistory history =
         new RegionHistory(
@@ -104,7 +108,13 @@ record StartupState(
       RandomGenerator random = environment.entropy().stream("region-id");
       while (true) {
         try {
-          return StartupState.of(system, options, isMultiProcess, random, nodes.peers().time());
+          return StartupState.of(
+              system,
+              environment.memory().heap(),
+              options,
+              isMultiProcess,
+              random,
+              nodes.peers().time());
         } catch (ApiException e) {
           requireLog(nodes);
           String reason = "waiting for a quorum: " + e.getMessage();

@@ -34,6 +34,8 @@ import dev.evenkeel.control.membership.ClientTraffic;
 import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.memory.HeapAlarm;
+import dev.evenkeel.control.memory.HeapLimits;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.settings.SettingOperations;
 import dev.evenkeel.control.status.ArchiveAdmin;
@@ -53,8 +55,7 @@ import dev.evenkeel.control.upgrade.UpgradeService;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
-import dev.evenkeel.frontend.api.AuditLog;
-import dev.evenkeel.frontend.api.Authorizer;
+import dev.evenkeel.frontend.api.CatalogueGrowth;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.ErrorMembers;
 import dev.evenkeel.frontend.api.MeteredDispatcher;
@@ -90,6 +91,7 @@ import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.memory.Heap;
 import dev.evenkeel.platform.memory.MemoryPool;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -97,7 +99,6 @@ import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveGuard;
@@ -148,6 +149,8 @@ final class Wiring {
   private final StartupState startupState;
   private final Catalogue catalogue;
   private final RegionView region;
+  private final Heap heap;
+  private final HeapLimits room;
   private final CatalogueRefresher refresher;
   private final @Nullable ArchiveWiring archiving;
   private final TransferWiring transfers;
@@ -186,6 +189,8 @@ final class Wiring {
     this.testing = new TestWiring(environment, catalogue, nodes, options);
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
+    this.heap = environment.memory().heap();
+    this.room = HeapLimits.start(region, system, heap, lifecycle);
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
     this.settings = SettingsWiring.start(environment, region, startupState, options, runner);
@@ -196,13 +201,14 @@ final class Wiring {
     this.paces = new JobPaceStore(system, catalogue, nodes.peers().time(), crashes::resume);
     this.scheduler = startScheduler(crashes);
     VectorMemory vectors =
-        new VectorMemory(environment, options.telemetry(), scheduler, options.vectors());
+        lifecycle.add(
+            new VectorMemory(environment, options.telemetry(), scheduler, options.vectors()));
     nodes.forEach(node -> node.shareWith(scheduler, vectors));
     nodes.forEach(node -> node.setAllowedFeatures(startupState.version()::allows));
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
-    this.iam = newIam();
+    this.iam = AccessWiring.iam(environment, region, options, identities, room);
 
     this.archiving = options.archive() == null ? null : newArchiving(options.archive());
     if (archiving != null) {
@@ -258,18 +264,6 @@ final class Wiring {
             environment, options.telemetry(), new JobConditions(traffic, nodes, paces), crashes));
   }
 
-  private Iam newIam() {
-    Clock time = nodes.peers().agreedTime();
-    Authorizer authorizer =
-        new Authorizer(
-            catalogue,
-            arns,
-            time,
-            new AuditLog(environment, options.iam().audit()),
-            () -> options.iam().home().get().map(Iam::authorizer));
-    return new Iam(environment, time, options.iam(), identities, authorizer, Wiring::unexpected);
-  }
-
   private Triggers newTriggers() {
     return new Triggers(
         new TriggerContext(
@@ -286,7 +280,8 @@ final class Wiring {
                 autoadmin.deleted(),
                 router,
                 nodes.peers().agreedTime(),
-                options.retention().streams()),
+                options.retention().streams(),
+                heap.cache()),
             arns,
             buckets()));
   }
@@ -355,7 +350,7 @@ final class Wiring {
         new Readiness(environment, catalogue, router),
         upgrades,
         catalogue,
-        new LimitWarnings(catalogue, live.tablesMax()),
+        new LimitWarnings(catalogue, live.tablesMax(), room::problems),
         monitoring,
         iam,
         global.tables(),
@@ -378,7 +373,13 @@ final class Wiring {
 
   private ItemService newItemService(TableAdmission admission, IndexWait indexWait) {
     return new ItemService(
-        catalogue, router, admission, indexWait, startupState.version(), testing.imitation());
+        catalogue,
+        router,
+        admission,
+        indexWait,
+        startupState.version(),
+        testing.imitation(),
+        heap.cache());
   }
 
   private TransactionService startTransactions() {
@@ -601,7 +602,9 @@ final class Wiring {
         TriggerOperations.of(triggers, iam.authorizer(), startupState.version(), tables));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(admin);
-    control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
+    LongFunction<List<KeyUsage>> hot = AdmissionWiring.hotKeys(admission, nodes, isMultiProcess);
+    control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hot), tasks));
+    control.replaceAll(each -> CatalogueGrowth.limited(each, room));
     if (isMultiProcess) {
       all.replaceAll(each -> new StaleCatalogueRetry(each, tasks, refresher));
       control.replaceAll(each -> StaleCatalogueRetry.ofControlPlane(each, tasks, refresher));
@@ -675,15 +678,6 @@ final class Wiring {
     all.addAll(ItemOperations.of(items, transactions.coordinator(), environment.tasks()));
     all.addAll(StatementOperations.of(items, transactions.coordinator(), environment.tasks()));
     return all;
-  }
-
-  private LongFunction<List<KeyUsage>> hotKeys(TableAdmission admission) {
-    if (!isMultiProcess) {
-      return table -> KeyUsage.top(admission.hot().of(table));
-    }
-    HotKeyCollector collector = nodes.peers().hotKeyCollector();
-    collector.setLocalUsage(admission.hot()::of);
-    return collector::collect;
   }
 
   private DisasterStatus startArchive(ScheduleRunner schedules, TableAdmission admission) {
@@ -773,6 +767,7 @@ final class Wiring {
                 admission.activity(),
                 isMultiProcess));
     monitoring.addCheck(process -> CrashPauses.symptoms(scheduler.crashes(), process));
+    monitoring.addCheck(process -> HeapAlarm.symptoms(environment, process));
     monitoring.start(runner, () -> rules.evaluate(fleet.verdicts().recent()));
     return lifecycle.add(monitoring);
   }
@@ -782,7 +777,7 @@ final class Wiring {
     return nodes.stream().anyMatch(node -> !zones.of(node.self()).isEmpty());
   }
 
-  private static void unexpected(String operation, Throwable cause) {
+  static void unexpected(String operation, Throwable cause) {
     LOGGER.log(System.Logger.Level.ERROR, "unexpected failure in " + operation, cause);
   }
 }

@@ -68,7 +68,7 @@ final class Blueprint {
     allowOnly("data.text", "data.model");
     allow("data.admin", "data.text");
     allowOnly("data.stream", "data.model");
-    allowOnly("data.expression", "data.codec", "data.model");
+    allowOnly("data.expression", "data.codec", "data.model", "platform.memory");
     allowOnly("data.monitoring", "data.codec", "data.model", "platform.telemetry");
     allowOnly("data.partiql", "data.expression", "data.codec", "data.model");
 
@@ -186,6 +186,7 @@ final class Blueprint {
     allow("control.backups", "control.fleet", "frontend.api.backup");
     allow("control.jobs", "control.membership", "frontend.api.admin", "service.index");
     allow("control.settings", "control.membership", "frontend.api.admin");
+    allow("control.memory", "control.membership");
     allow("control.monitor", "control.alarm", "control.activity", "control.slow");
     allow(
         "control.status",
@@ -269,14 +270,7 @@ final class Blueprint {
     LIBRARIES.put("picocli", Set.of("tools.cli", "tools.bench"));
     LIBRARIES.put("io.micrometer", Set.of("platform.telemetry", "frontend.http", "node"));
     LIBRARIES.put("io.prometheus", Set.of("platform.telemetry"));
-    LIBRARIES.put(
-        "com.github.benmanes.caffeine",
-        Set.of(
-            "data.expression",
-            "frontend.auth",
-            "frontend.iam",
-            "frontend.policy",
-            "service.stream"));
+    LIBRARIES.put("com.github.benmanes.caffeine", Set.of("platform.memory"));
     LIBRARIES.put("com.nimbusds", Set.of("frontend.iam"));
   }
 

@@ -77,7 +77,7 @@ public final class DatabaseBuilder {
   private @Nullable EncryptedStore encrypted;
   private Map<String, ObjectStore> sources = Map.of();
   private TriggerOptions triggers = TriggerOptions.NONE;
-  private VectorMemory.Limits vectors = VectorMemory.Limits.of(1L << 30);
+  private VectorMemory.Limits vectors = VectorMemory.Limits.of(256L << 20);
   private MonitoringOptions monitoring = monitoring(Duration.ZERO, null);
 
   private GlobalWiring.Options global =

@@ -19,7 +19,8 @@ record SimulatedEnvironment(
     Network network,
     Memory memory,
     LongSupplier queueDelay,
-    DoubleSupplier idleCpu)
+    DoubleSupplier idleCpu,
+    DoubleSupplier usedHeap)
     implements Environment {
   @Override
   public long queueDelayNanos() {
@@ -29,5 +30,10 @@ record SimulatedEnvironment(
   @Override
   public double idleCpuShare() {
     return idleCpu.getAsDouble();
+  }
+
+  @Override
+  public double usedHeapShare() {
+    return usedHeap.getAsDouble();
   }
 }

@@ -2,6 +2,7 @@ package dev.evenkeel.simulation;
 
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.memory.Heap;
 import dev.evenkeel.platform.memory.Memory;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
@@ -38,6 +39,11 @@ public final class SimulatedNode<S> {
   private boolean slow;
   private long queueDelayNanos;
   private double idleCpuShare;
+  private double usedHeapShare;
+
+  /// 0 for the heap that the simulator gives every node.
+  private long heapBytes;
+
   private Runnable whenOpened = () -> {};
   private Runnable whenDown = () -> {};
   private Consumer<IOException> whenStartFails = refused -> {};
@@ -213,7 +219,9 @@ public final class SimulatedNode<S> {
     incarnation = now;
     tasks = nowTasks;
     clock = nowClock;
-    Memory nowMemory = Memory.of(simulator.heapBytes());
+    Memory nowMemory =
+        Memory.of(
+            Heap.of(heapBytes == 0 ? simulator.heapBytes() : heapBytes, nowClock::monotonicNanos));
     memory = nowMemory;
     Environment environment =
         new SimulatedEnvironment(
@@ -224,7 +232,8 @@ public final class SimulatedNode<S> {
             network.attach(number, now),
             nowMemory,
             () -> queueDelayNanos,
-            () -> idleCpuShare);
+            () -> idleCpuShare,
+            () -> usedHeapShare);
     nowTasks.fork("open", () -> open(environment));
   }
 
@@ -251,6 +260,15 @@ public final class SimulatedNode<S> {
 
   public void idleCpuShare(double share) {
     idleCpuShare = share;
+  }
+
+  /// Takes effect at the next start.
+  public void heapBytes(long bytes) {
+    heapBytes = bytes;
+  }
+
+  public void usedHeapShare(double share) {
+    usedHeapShare = share;
   }
 
   /// Simulates a power loss.

@@ -251,7 +251,7 @@ public final class Simulator {
     heapBytes = bytes;
   }
 
-  long heapBytes() {
+  public long heapBytes() {
     return heapBytes;
   }
 }

@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -94,6 +96,11 @@ public final class Catalogue {
   private volatile Partitioning ledger = new Partitioning(ReservedGroups.LEDGER, 1);
 
   private volatile ClusterVersion.State version = ClusterVersion.State.NEVER_FINALIZED;
+
+  /// The groups of all tables.
+  private final AtomicLong groups = new AtomicLong();
+
+  private volatile Room room = Room.UNLIMITED;
 
   private Catalogue(SystemTable items) {
     this.items = items;
@@ -326,8 +333,31 @@ public final class Catalogue {
     itemListeners.add(new ItemListener(keys, listener));
   }
 
-  /// @throws ApiException if the table's record has no room for another split. May block.
+  /// Makes every later change that adds partitions depend on the room for them.
+  public void limit(Room limit) {
+    room = limit;
+  }
+
+  /// Returns the number of groups that the tables and the ledger have, or are about to get.
+  public long groups() {
+    return groups.get() + ledger.count();
+  }
+
+  private static long groups(@Nullable Stored<Table> entry) {
+    return entry == null ? 0 : groups(entry.value());
+  }
+
+  private static long groups(Table table) {
+    return table.partitionings().stream()
+        .mapToLong(each ->
+            each.count() + each.retained().size() + (long) Split.CHILDREN * each.planned().size())
+        .sum();
+  }
+
+  /// @throws ApiException if the table's record or the nodes have no room for another split. May
+  ///   block.
   public void checkRoomForSplit(Table table) {
+    room.requireForPartitions(Split.CHILDREN);
     if (PartitioningItem.bytes(table, false) > LIST_BYTES_MAX) {
       new ClusterVersion(items).require(Feature.UNBOUNDED_RECORDS);
     }
@@ -421,6 +451,10 @@ public final class Catalogue {
   /// Writes a table conditionally. If its item changed concurrently, reloads it into the view and
   /// returns false.
   private boolean put(Table next, @Nullable Stored<Table> before) {
+    long added = groups(next) - groups(before);
+    if (added > 0 && !next.isInternal()) {
+      room.requireForPartitions(added);
+    }
     @Nullable Stored<Table> stored = records.replace(TableItem.key(next.name()), before, next);
     if (stored != null) {
       cache(stored);
@@ -460,6 +494,7 @@ public final class Catalogue {
   private void cache(Stored<Table> entry) {
     Table table = entry.value();
     @Nullable Stored<Table> before = entries.put(table.name(), entry);
+    groups.addAndGet(groups(entry) - groups(before));
     entries.put(table.arn(), entry);
     byName.put(table.name(), table);
     Set<Long> gone = new HashSet<>();
@@ -480,7 +515,7 @@ public final class Catalogue {
   }
 
   private void evict(Table table) {
-    entries.remove(table.name());
+    groups.addAndGet(-groups(entries.remove(table.name())));
     entries.remove(table.arn());
     byName.remove(table.name());
     table.partitionings().forEach(each -> forget(each.table()));

@@ -1,5 +1,6 @@
 package dev.evenkeel.cluster.catalogue;
 
+import dev.evenkeel.cluster.message.DescriptionOutcome;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.MultiReadOutcome;
 import dev.evenkeel.cluster.message.NotLeader;
@@ -47,6 +48,7 @@ public final class SystemPartition implements SystemTable {
 
   private final RequestRouter router;
   private final Relay relay;
+  private final RecordSizes sizes = new RecordSizes();
 
   /// Serves change feeds on behalf of the system partition, so that not every node has to query it.
   @FunctionalInterface
@@ -92,6 +94,7 @@ public final class SystemPartition implements SystemTable {
           new StoredKeys.Range(
               StoredKeys.successor(storedKey(SystemTable.key(page.last()))), range.to());
     }
+    sizes.replaceAll(items);
     items.sort(Comparator.comparing(SystemTable::key));
     return items;
   }
@@ -109,6 +112,8 @@ public final class SystemPartition implements SystemTable {
         changed.add(item);
       }
     }
+    gone.forEach(sizes::remove);
+    changed.forEach(sizes::put);
     return new Updates(updates.slot(), updates.isComplete(), changed, gone);
   }
 
@@ -145,14 +150,34 @@ public final class SystemPartition implements SystemTable {
 
   @Override
   public boolean putIf(BinaryItem item, @Nullable BinaryItem expected) {
-    return write(
-        SystemTable.key(item), isAsExpected(expected, KEY), new ItemWrite.Change.Put(item));
+    boolean isStored =
+        write(SystemTable.key(item), isAsExpected(expected, KEY), new ItemWrite.Change.Put(item));
+    if (isStored) {
+      sizes.put(item);
+    }
+    return isStored;
   }
 
   @Override
   public boolean deleteIf(BinaryItem expected) {
-    return write(
-        SystemTable.key(expected), isAsExpected(expected, KEY), ItemWrite.Change.Delete.INSTANCE);
+    String key = SystemTable.key(expected);
+    boolean isDeleted = write(key, isAsExpected(expected, KEY), ItemWrite.Change.Delete.INSTANCE);
+    if (isDeleted) {
+      sizes.remove(key);
+    }
+    return isDeleted;
+  }
+
+  /// Estimates the heap for the records that this process has seen. Does not block.
+  public long heapBytes() {
+    return sizes.heapBytes();
+  }
+
+  /// Estimates the heap for all records without reading them. Returns 0 if the leader is unknown.
+  public long heapBytesToLoad() {
+    return router.describe(ID) instanceof DescriptionOutcome.Described described
+        ? RecordSizes.heapBytes(described.items().count(), described.items().bytes())
+        : 0;
   }
 
   private boolean write(String key, Condition condition, ItemWrite.Change change) {

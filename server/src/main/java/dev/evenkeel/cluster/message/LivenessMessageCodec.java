@@ -41,6 +41,7 @@ final class LivenessMessageCodec {
   private static final int SPARE_BYTES = 50;
   private static final int DELAYS = 51;
   private static final int LEADER_RANK = 52;
+  private static final int HEAP_BYTES = 53;
 
   private LivenessMessageCodec() {}
 
@@ -94,6 +95,9 @@ final class LivenessMessageCodec {
     if (report.leaderRank() != 0) {
       out.varint(LEADER_RANK, report.leaderRank());
     }
+    if (report.heapBytes() != 0) {
+      out.varint(HEAP_BYTES, report.heapBytes());
+    }
     if (report.map() != NodeReport.MapRole.LEGACY) {
       out.varint(ROLE, report.map().number());
     }
@@ -117,6 +121,7 @@ final class LivenessMessageCodec {
     boolean admits = false;
     long bytes = 0;
     long spareBytes = 0;
+    long heapBytes = 0;
     int role = 0;
     int leaderRank = 0;
     int version = 0;
@@ -138,6 +143,7 @@ final class LivenessMessageCodec {
         case SHED -> shed = in.bytes();
         case ARCHIVE_REPORT -> archiveReport = ArchiveReport.decode(in.bytes());
         case LEADER_RANK -> leaderRank = in.count();
+        case HEAP_BYTES -> heapBytes = in.varint();
         case LOSSY -> lossy = in.flag();
         case SPARE_BYTES -> spareBytes = in.signed();
         case DELAYS -> delays = NodeDelay.decode(in.bytes());
@@ -161,7 +167,8 @@ final class LivenessMessageCodec {
             lossy,
             spareBytes,
             delays,
-            leaderRank));
+            leaderRank,
+            heapBytes));
   }
 
   private static void pairs(int field, SortedMap<Long, Long> pairs, MessageOutput out) {

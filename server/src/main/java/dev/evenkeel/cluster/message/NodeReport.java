@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param delays longest first
 /// @param leaderRank a node with a lower rank should lead instead. Each node reports its own, so
 ///   leaders settle even while the settings differ.
+/// @param heapBytes the maximum heap of the node's process, or 0 if it has not reported one
 public record NodeReport(
     String zone,
     int replicas,
@@ -37,7 +38,8 @@ public record NodeReport(
     boolean lossy,
     long spareBytes,
     List<NodeDelay> delays,
-    int leaderRank) {
+    int leaderRank,
+    long heapBytes) {
   /// Distinguishes a report from the placeholder. The handshake negotiates the actual versions.
   public static final int VERSION = 3;
 
@@ -59,6 +61,7 @@ public record NodeReport(
           false,
           0,
           List.of(),
+          0,
           0);
 
   /// Whether this is a node's own report and not the placeholder.

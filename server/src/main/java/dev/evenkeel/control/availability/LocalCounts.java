@@ -3,6 +3,7 @@ package dev.evenkeel.control.availability;
 import dev.evenkeel.data.monitoring.Series;
 import dev.evenkeel.data.monitoring.WindowSegment;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.memory.Heap;
 import dev.evenkeel.platform.telemetry.Tally;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,12 +23,15 @@ public final class LocalCounts {
   /// How long a segment stays open for client reports after its window has ended.
   private static final long GRACE_MILLIS = Duration.ofSeconds(30).toMillis();
 
-  /// Bounds the memory for final segments while they cannot be stored. The oldest are dropped,
-  /// which leaves their windows incomplete.
-  private static final int SERIES_KEPT_MAX = 100_000;
+  /// The heap for the counts of one table and operation in a window.
+  private static final int SERIES_BYTES = 1 << 10;
 
   /// Bounds the part of that backlog in one report.
   private static final int SERIES_SENT_MAX = 10_000;
+
+  /// Bounds the memory for final segments while they cannot be stored. The oldest are dropped,
+  /// which leaves their windows incomplete.
+  private final long seriesKeptMax;
 
   private final String process;
   private final Clock time;
@@ -42,7 +46,8 @@ public final class LocalCounts {
   private record Open(long id, long closesMillis, SortedMap<Series, Tally> tallies) {}
 
   /// @param time the region clock
-  public LocalCounts(String process, Clock time, RandomGenerator random) {
+  public LocalCounts(String process, Clock time, RandomGenerator random, Heap heap) {
+    this.seriesKeptMax = heap.bytes() / Heap.PER_UNSTORED_COUNTS / SERIES_BYTES;
     this.process = process;
     this.time = time;
     this.random = random;
@@ -106,7 +111,7 @@ public final class LocalCounts {
     for (Iterator<WindowSegment> newestFirst = closed.descendingIterator();
         newestFirst.hasNext(); ) {
       WindowSegment segment = newestFirst.next();
-      if (series > SERIES_KEPT_MAX) {
+      if (series > seriesKeptMax) {
         newestFirst.remove();
       } else if (series <= SERIES_SENT_MAX) {
         sent.add(segment);

@@ -58,7 +58,9 @@ final class Reporter {
     this.metrics = metrics;
     this.time = region.peers().time();
     this.run = random.nextLong();
-    this.counts = new LocalCounts(name(), time, random);
+    this.counts =
+        new LocalCounts(
+            name(), time, random, region.localNodes().first().environment().memory().heap());
     this.paths = new ClientPaths(time);
   }
 

@@ -13,9 +13,13 @@ import java.util.function.Supplier;
 public final class LimitWarnings {
   private final Catalogue catalogue;
   private final Supplier<Integer> tablesMax;
+  private final Supplier<List<Problem>> memory;
   private final TableSelection oftenSplit;
 
-  public LimitWarnings(Catalogue catalogue, Supplier<Integer> tablesMax) {
+  /// @param memory reports the shares of the heap that are as near their limit
+  public LimitWarnings(
+      Catalogue catalogue, Supplier<Integer> tablesMax, Supplier<List<Problem>> memory) {
+    this.memory = memory;
     this.catalogue = catalogue;
     this.tablesMax = tablesMax;
     this.oftenSplit = catalogue.select(table -> isNear(splits(table), Partitioning.SPLITS_MAX));
@@ -30,7 +34,7 @@ public final class LimitWarnings {
   }
 
   List<Problem> problems() {
-    List<Problem> problems = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>(memory.get());
     int tables = catalogue.tableCount();
     int limit = tablesMax.get();
     if (isNear(tables, limit)) {

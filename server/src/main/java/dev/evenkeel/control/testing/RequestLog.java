@@ -19,6 +19,7 @@ final class RequestLog {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Entry> entries = new ArrayDeque<>();
+  private long bytesMax = BYTES_MAX;
   private long bytes;
   private long last;
 
@@ -44,12 +45,26 @@ final class RequestLog {
         Entry entry = new Entry(++last, call, call.bytes());
         entries.add(entry);
         bytes += entry.bytes;
-        while (bytes > BYTES_MAX) {
-          bytes -= entries.remove().bytes;
-        }
+        trim();
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  void limit(long limit) {
+    lock.lock();
+    try {
+      bytesMax = Math.min(limit, BYTES_MAX);
+      trim();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void trim() {
+    while (bytes > bytesMax) {
+      bytes -= entries.remove().bytes;
     }
   }
 

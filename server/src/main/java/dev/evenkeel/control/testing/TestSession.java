@@ -7,11 +7,14 @@ import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.environment.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The state of the test controls. A reset replaces the database, but not this object. Thread-safe.
@@ -19,13 +22,10 @@ public final class TestSession {
   private static final int WARNINGS_MAX = 100;
 
   /// Tables, items and triggers as they once were.
-  @FunctionalInterface
-  public interface Snapshot {
-    /// Fills an empty database. Blocks.
-    ///
-    /// @throws ApiException if the database rejects a part
-    void load(Dispatcher database);
-  }
+  ///
+  /// @param bytes the heap that the copy takes
+  /// @param loader fills an empty database; blocks, and throws an [ApiException] on failure
+  public record Snapshot(long bytes, Consumer<Dispatcher> loader) {}
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Clock clock;
@@ -57,6 +57,20 @@ public final class TestSession {
 
   public Faults faults() {
     return faults;
+  }
+
+  /// Returns the heap that the saved state and the start of a sweep take.
+  public long savedBytes() {
+    return Stream.of(saved, next)
+        .filter(Objects::nonNull)
+        .distinct()
+        .mapToLong(Snapshot::bytes)
+        .sum();
+  }
+
+  /// Makes the request log keep less than its usual amount.
+  public void limitRequestLog(long bytes) {
+    log.limit(bytes);
   }
 
   RequestLog log() {

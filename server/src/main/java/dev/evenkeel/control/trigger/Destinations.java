@@ -18,9 +18,12 @@ import dev.evenkeel.service.stream.TableStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,12 @@ public final class Destinations {
   private final TableSelection tables;
   private final BackgroundTask task =
       BackgroundTask.onDemand("kinesis-destinations", this::advanceAll);
+
+  /// The checks of data streams that are being enabled, with their failures. Accessed only by the
+  /// task.
+  private final Map<KinesisDestination, CompletableFuture<Optional<IOException>>> checks =
+      new HashMap<>();
+
   private volatile Supplier<Duration> transitionTime = () -> Duration.ZERO;
 
   /// @param mayAct whether this cluster is known not to be a copy; blocks
@@ -151,6 +160,7 @@ public final class Destinations {
         triggers.store().all().stream()
             .filter(each -> each.isDestination() && each.state() != Trigger.State.DELETING)
             .toList();
+    checks.keySet().retainAll(tables.tables().stream().map(Destinations::changing).toList());
     boolean isChanging = tables.tables().stream().anyMatch(table -> changing(table) != null);
     if (!isChanging && running.stream().allMatch(this::hasDestination)) {
       return;
@@ -202,12 +212,17 @@ public final class Destinations {
   private void enable(Table table, KinesisDestination destination) throws InterruptedException {
     // An earlier attempt that has stored the trigger has passed the check, and may be delivering.
     if (triggers.store().find(uuid(table, destination)) == null) {
-      try {
-        checkStream(destination);
-      } catch (IOException e) {
-        if (e instanceof RemoteResource.RejectedException
+      CompletableFuture<Optional<IOException>> check =
+          checks.computeIfAbsent(destination, this::startCheck);
+      if (!check.isDone()) {
+        return;
+      }
+      checks.remove(destination);
+      @Nullable IOException failure = check.join().orElse(null);
+      if (failure != null) {
+        if (failure instanceof RemoteResource.RejectedException
             || hasLasted(destination.changedMillis(), ENABLE_PATIENCE)) {
-          finish(table, destination, Status.ENABLE_FAILED, String.valueOf(e.getMessage()));
+          finish(table, destination, Status.ENABLE_FAILED, String.valueOf(failure.getMessage()));
         }
         return;
       }
@@ -219,6 +234,28 @@ public final class Destinations {
       triggers.wake();
       finish(table, destination, Status.ACTIVE, "");
     }
+  }
+
+  /// A stream that does not respond must not delay the destinations of other tables, so each check
+  /// has its own thread.
+  private CompletableFuture<Optional<IOException>> startCheck(KinesisDestination destination) {
+    CompletableFuture<Optional<IOException>> check = new CompletableFuture<>();
+    context
+        .tasks()
+        .fork(
+            "kinesis-check",
+            () -> {
+              try {
+                checkStream(destination);
+                check.complete(Optional.empty());
+                task.wake();
+              } catch (IOException e) {
+                check.complete(Optional.of(e));
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              }
+            });
+    return check;
   }
 
   private void checkStream(KinesisDestination destination)

@@ -26,6 +26,7 @@ final class Invoker {
   private final Trigger trigger;
   private final Trigger.Delivery options;
   private final ShardWorker worker;
+  private final Lane lane;
   private final Semaphore calls;
   private final Deque<Batch> batches = new ArrayDeque<>();
 
@@ -41,7 +42,8 @@ final class Invoker {
   }
 
   /// @param calls limits the concurrent calls to the function
-  Invoker(TriggerContext context, Trigger trigger, ShardWorker worker, Semaphore calls) {
+  Invoker(TriggerContext context, Trigger trigger, ShardWorker worker, Lane lane, Semaphore calls) {
+    this.lane = lane;
     this.context = context;
     this.trigger = trigger;
     this.options = trigger.delivery();
@@ -49,10 +51,13 @@ final class Invoker {
     this.calls = calls;
   }
 
-  void deliver(List<Event> events) throws InterruptedException {
-    cutIntoBatches(events);
+  void deliver() throws InterruptedException {
+    cutIntoBatches(lane.events());
     while (!batches.isEmpty() && !worker.isStopped()) {
       Batch batch = batches.removeFirst();
+      if (!lane.load(batch.events)) {
+        return;
+      }
       int expired = countExpired(batch.events);
       if (options.retriesMax() >= 0 && batch.failures > options.retriesMax()) {
         discard(batch, batch.events.size(), "RetryAttemptsExhausted");
@@ -68,7 +73,7 @@ final class Invoker {
     int from = 0;
     long bytes = 0;
     for (int at = 0; at < events.size(); at++) {
-      bytes += events.get(at).json.length;
+      bytes += events.get(at).bytes;
       // The report of a discarded batch names one shard, from which its records can be read again.
       boolean isOtherShard = !events.get(at).shardId.equals(events.get(from).shardId);
       if (isOtherShard
@@ -76,7 +81,7 @@ final class Invoker {
           || (bytes > BATCH_BYTES_MAX && at > from)) {
         batches.add(new Batch(events.subList(from, at), 0, 0));
         from = at;
-        bytes = events.get(at).json.length;
+        bytes = events.get(at).bytes;
       }
     }
     batches.add(new Batch(events.subList(from, events.size()), 0, 0));
@@ -136,6 +141,7 @@ final class Invoker {
           batch, accepted, FunctionTransport.Failed.inFunction(200, "reported a record as failed"));
     } else {
       outages = 0;
+      lane.onSuccess();
       context.meters().succeededCalls.increment();
       worker.report(outcomes -> outcomes.succeeded(context.nowMillis()));
     }
@@ -145,6 +151,7 @@ final class Invoker {
   private void fail(Batch batch, int from, FunctionTransport.Failed failure)
       throws InterruptedException {
     outages = 0;
+    lane.onFailure();
     context.meters().failedCalls.increment();
     worker.report(outcomes -> outcomes.failed(failure.reason(), context.nowMillis()));
     int size = batch.events.size();
@@ -160,7 +167,7 @@ final class Invoker {
         new Batch(batch.events.subList(from, size), batch.failures + 1, failure.status()));
     if (batch.failures != options.retriesMax()) {
       // A function that makes progress is not slowed down.
-      worker.pause(AFTER_ERRORS.delay(from > 0 ? 0 : batch.failures));
+      lane.pause(AFTER_ERRORS.delay(from > 0 ? 0 : batch.failures));
     }
   }
 
@@ -184,7 +191,7 @@ final class Invoker {
   private void postpone(Batch batch, String reason) throws InterruptedException {
     worker.report(outcomes -> outcomes.failed(reason, context.nowMillis()));
     batches.addFirst(batch);
-    worker.pause(AFTER_OUTAGES.delay(outages++));
+    lane.pause(AFTER_OUTAGES.delay(outages++));
   }
 
   private void complete(List<Event> events, Counter outcome) {

@@ -45,6 +45,7 @@ final class KinesisSender {
   private final TriggerContext context;
   private final Trigger trigger;
   private final ShardWorker worker;
+  private final Lane lane;
   private final Semaphore calls;
   private final RemoteResource stream;
 
@@ -52,7 +53,9 @@ final class KinesisSender {
   private int failures;
 
   /// @param calls limits the concurrent calls for the data stream
-  KinesisSender(TriggerContext context, Trigger trigger, ShardWorker worker, Semaphore calls) {
+  KinesisSender(
+      TriggerContext context, Trigger trigger, ShardWorker worker, Lane lane, Semaphore calls) {
+    this.lane = lane;
     this.context = context;
     this.trigger = trigger;
     this.worker = worker;
@@ -60,8 +63,8 @@ final class KinesisSender {
     this.stream = RemoteResource.stream(context.options(), trigger.function());
   }
 
-  void deliver(List<Event> events) throws InterruptedException {
-    List<Event> pending = new ArrayList<>(events);
+  void deliver() throws InterruptedException {
+    List<Event> pending = new ArrayList<>(lane.events());
     while (!pending.isEmpty() && !worker.isStopped()) {
       if (size(pending.getFirst()) > RECORD_BYTES_MAX) {
         skip(pending.getFirst());
@@ -73,7 +76,7 @@ final class KinesisSender {
   }
 
   private static int size(Event event) {
-    return event.json.length + KEY_BYTES;
+    return event.bytes + KEY_BYTES;
   }
 
   /// A record that the service rejects for its size fails the whole call, so a large one goes
@@ -92,6 +95,9 @@ final class KinesisSender {
   }
 
   private void attempt(List<Event> batch) throws InterruptedException {
+    if (!lane.load(batch)) {
+      return;
+    }
     try {
       put(batch);
     } catch (IOException e) {
@@ -104,7 +110,7 @@ final class KinesisSender {
       context.meters().unavailableCalls.increment();
       worker.report(
           outcomes -> outcomes.failed(String.valueOf(e.getMessage()), context.nowMillis()));
-      worker.pause(AFTER_FAILURES.delay(failures++));
+      lane.pause(AFTER_FAILURES.delay(failures++));
     }
   }
 
@@ -144,6 +150,7 @@ final class KinesisSender {
     if (accepted < batch.size()) {
       throw new IOException("a record failed with " + error);
     }
+    lane.onSuccess();
     context.meters().succeededCalls.increment();
   }
 
@@ -152,12 +159,12 @@ final class KinesisSender {
     byte[] start = ("{\"StreamName\":\"" + stream.arn().name() + "\",\"Records\":").getBytes(UTF_8);
     int bytes = start.length + 2;
     for (Event event : batch) {
-      bytes += 1 + recordStart(event).length + 4 * Math.ceilDiv(event.json.length, 3) + 2;
+      bytes += 1 + recordStart(event).length + 4 * Math.ceilDiv(event.json().length, 3) + 2;
     }
     ByteBuffer out = ByteBuffer.allocate(bytes).put(start);
     for (Event event : batch) {
       out.put((byte) (out.position() == start.length ? '[' : ',')).put(recordStart(event));
-      out.put(Base64.getEncoder().encode(event.json)).put((byte) '"').put((byte) '}');
+      out.put(Base64.getEncoder().encode(event.json())).put((byte) '"').put((byte) '}');
     }
     return out.put((byte) ']').put((byte) '}').array();
   }

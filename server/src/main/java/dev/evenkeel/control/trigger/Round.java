@@ -30,10 +30,15 @@ final class Round {
     this.end = start;
   }
 
-  void add(List<Event> page, Position after) {
-    events.addAll(page);
-    count += page.size();
-    bytes += page.stream().mapToLong(event -> event.json.length).sum();
+  void add(Event event) {
+    events.add(event);
+    count++;
+    bytes += event.bytes;
+    end = new Position.After(event.sequenceNumber);
+  }
+
+  /// Moves the end past records that need no delivery.
+  void advance(Position after) {
     if (count == 0) {
       start = after;
     }

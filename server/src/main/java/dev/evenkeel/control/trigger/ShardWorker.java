@@ -7,14 +7,12 @@ import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.ShardReader;
 import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.memory.MemoryPool;
-import dev.evenkeel.platform.memory.MemoryPool.Reservation;
-import dev.evenkeel.platform.memory.MemoryShortage;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.service.stream.LocalStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -41,9 +39,6 @@ final class ShardWorker implements Runnable {
 
   private static final int RELEASE_ATTEMPTS = 5;
 
-  /// The records, and the bodies of the calls.
-  private static final int ROUND_COPIES = 3;
-
   private final TriggerRunner runner;
   private final TriggerContext context;
   private final Trigger.Delivery options;
@@ -68,15 +63,12 @@ final class ShardWorker implements Runnable {
   /// When the last periodic save began. Accessed only by the runner's thread.
   private long savedMillis;
 
-  /// The memory that the current round has reserved from the runner.
-  private int reservedBytes;
-
-  /// The memory of the current round in the pool of all triggers.
-  private final Reservation memory;
-
-  /// Whether the last page did not fit. A single small record always does, even while the functions
-  /// of other triggers hold the pool.
-  private boolean isShortOfMemory;
+  /// What follows a page.
+  private enum Page {
+    MORE,
+    LAST,
+    OUT_OF_MEMORY
+  }
 
   /// @param isOwned whether this process owns the shard now; must not block
   ShardWorker(TriggerRunner runner, String shardId, BooleanSupplier isOwned) {
@@ -84,7 +76,6 @@ final class ShardWorker implements Runnable {
     this.context = runner.context;
     this.options = runner.trigger.delivery();
     this.shardId = shardId;
-    this.memory = context.environment().memory().triggers().openEssential();
     this.isOwned = isOwned;
     this.records = new Signal(context.tasks());
     this.savedMillis = context.monotonicMillis() - SAVE_MILLIS;
@@ -117,13 +108,18 @@ final class ShardWorker implements Runnable {
   /// Waits for the given time, or until the worker stops.
   void pause(Duration time) {
     CompletableFuture<Void> over = new CompletableFuture<>();
+    Tasks.Timer timer = context.tasks().after(time, () -> over.complete(null));
+    await(over);
+    timer.cancel();
+  }
+
+  /// Waits for a future, which is completed early if the worker stops.
+  void await(CompletableFuture<Void> over) {
     Runnable end = () -> over.complete(null);
     pauses.add(end);
-    Tasks.Timer timer = context.tasks().after(time, end);
     if (!isStopped()) {
       over.join();
     }
-    timer.cancel();
     pauses.remove(end);
   }
 
@@ -184,8 +180,6 @@ final class ShardWorker implements Runnable {
       Thread.currentThread().interrupt();
     } finally {
       stop();
-      runner.releaseMemory(reservedBytes);
-      memory.close();
       runner.onEnded(this);
     }
   }
@@ -220,6 +214,9 @@ final class ShardWorker implements Runnable {
     round = new Round(first.position());
     backlogMillis = first.pendingMillis();
     outcomes.set(first.outcomes());
+    if (first.outcomes().isFailing()) {
+      runner.memory.setFailing(true);
+    }
     claimed = shard;
     ShardReader<LocalStream.Change> reader = runner.open(shardId, first.position(), this::onLoss);
     for (int failures = 0; !isStopped() && !round.end().isFinished(); ) {
@@ -227,31 +224,21 @@ final class ShardWorker implements Runnable {
       try {
         gather(reader);
         failures = 0;
-      } catch (MemoryShortage _) {
-        reader = runner.open(shardId, round.end(), this::onLoss);
-        failures = awaitMemory(failures);
       } catch (IOException | RuntimeException e) {
         context.telemetry().bugs().reportIfUnexpected("cannot read " + shardId, e);
-        // The reader may be ahead of the round.
-        reader = runner.open(shardId, round.end(), this::onLoss);
         onReadFailure(e.getMessage(), failures++);
+      } catch (InterruptedException e) {
+        stop();
+        throw e;
+      } finally {
+        // It also releases the round's memory.
+        deliver();
       }
-      deliver();
-      runner.releaseMemory(reservedBytes);
-      memory.close();
-      reservedBytes = 0;
+      // The reader is ahead if a page has failed, or has not fit.
+      if (!reader.position().equals(round.end())) {
+        reader = runner.open(shardId, round.end(), this::onLoss);
+      }
     }
-  }
-
-  /// Returns the new number of consecutive failures.
-  private int awaitMemory(int failures) {
-    boolean isStuck = isShortOfMemory && round.count() == 0;
-    isShortOfMemory = true;
-    if (!isStuck) {
-      return 0;
-    }
-    onReadFailure("slow or failing functions hold all memory for triggers", failures);
-    return failures + 1;
   }
 
   private void onReadFailure(@Nullable String cause, int failures) {
@@ -278,8 +265,12 @@ final class ShardWorker implements Runnable {
     int countMax = options.batchSize() * options.parallelization();
     long bytesMax = (long) Invoker.BATCH_BYTES_MAX * options.parallelization();
     long deadline = Long.MAX_VALUE;
-    while (!isStopped() && round.count() < countMax && round.bytes() < bytesMax && reserve()) {
-      boolean hasMore = readPage(reader, countMax - round.count());
+    while (!isStopped() && round.count() < countMax && round.bytes() < bytesMax) {
+      Page page = readPage(reader, countMax - round.count());
+      if (page == Page.OUT_OF_MEMORY) {
+        return;
+      }
+      boolean hasMore = page == Page.MORE;
       long now = context.monotonicMillis();
       if (round.count() > 0) {
         deadline = Math.min(deadline, now + TimeUnit.SECONDS.toMillis(options.windowSeconds()));
@@ -296,56 +287,98 @@ final class ShardWorker implements Runnable {
     }
   }
 
-  /// Reserves memory for a page. Only an empty round waits for it; any other is sent as it is.
-  private boolean reserve() throws InterruptedException {
-    MemoryPool pool = context.environment().memory().triggers();
-    if (round.count() > 0 && pool.reservedBytes() > pool.capacity() / 2) {
-      // A failing function holds its rounds for long. Leave room for the first pages of other
-      // triggers.
-      return false;
-    }
-    boolean isReserved = runner.reserveMemory(LocalStream.PAGE_BYTES_MAX, round.count() == 0);
-    reservedBytes += isReserved ? LocalStream.PAGE_BYTES_MAX : 0;
-    return isReserved;
-  }
-
-  /// Returns whether more records may follow immediately.
-  private boolean readPage(ShardReader<LocalStream.Change> reader, int wanted)
+  /// Adds as much of the next page to the round as fits into memory.
+  private Page readPage(ShardReader<LocalStream.Change> reader, int wanted)
       throws IOException, InterruptedException {
     Position before = reader.position();
     // Filters may reject most records, so a page may hold more than one batch.
     int limit = options.filters().isEmpty() ? wanted : Limits.GET_RECORDS_MAX;
-    List<LocalStream.Change> page =
-        reader.read(isShortOfMemory ? 1 : Math.min(limit, Limits.GET_RECORDS_MAX));
-    List<Event> events = new ArrayList<>();
-    for (LocalStream.Change change : page) {
-      KinesisDestination.@Nullable Precision precision = options.precision();
-      byte[] json =
-          precision == null
-              ? runner.json.forFunction(change.page(), change.record())
-              : runner.json.forKinesis(change.page(), change.record(), precision);
-      if (runner.filter.matches(json)) {
-        events.add(new Event(change, json));
+    runner.reads.acquire();
+    try {
+      List<LocalStream.Change> page = reader.read(Math.min(limit, Limits.GET_RECORDS_MAX));
+      for (LocalStream.Change change : page) {
+        backlogMillis = TimeUnit.MICROSECONDS.toMillis(change.record().commitMicros());
+        if (!add(change, before)) {
+          return Page.OUT_OF_MEMORY;
+        }
       }
+      round.advance(reader.position());
+      if (page.isEmpty() || reader.position().isFinished()) {
+        backlogMillis = 0;
+      }
+      return page.isEmpty() && reader.position().equals(before) ? Page.LAST : Page.MORE;
+    } finally {
+      runner.reads.release();
     }
-    memory.add(ROUND_COPIES * events.stream().mapToLong(event -> event.json.length).sum());
-    isShortOfMemory = false;
-    context.meters().filtered.add(page.size() - events.size());
-    round.add(events, reader.position());
-    backlogMillis =
-        page.isEmpty() || reader.position().isFinished()
-            ? 0
-            : TimeUnit.MICROSECONDS.toMillis(page.getLast().record().commitMicros());
-    int surplus = (int) Math.max(0, reservedBytes - round.bytes());
-    reservedBytes -= surplus;
-    runner.releaseMemory(surplus);
-    return !page.isEmpty() || !reader.position().equals(before);
   }
 
-  private void deliver() throws InterruptedException {
-    List<List<Event>> lanes = List.copyOf(round.lanes(options.parallelization()));
+  /// Returns false if memory has run out, so that the round must be delivered as it is.
+  private boolean add(LocalStream.Change change, Position pageStart) throws IOException {
+    byte[] json = json(change);
+    if (!runner.filter.matches(json)) {
+      context.meters().filtered.increment();
+      round.advance(new Position.After(change.page().sequenceNumber(change.record())));
+      return true;
+    }
+    Event event = new Event(change, json, pageStart);
+    boolean fits = runner.memory.tryTake(Event.BYTES + event.loadedBytes());
+    if (fits) {
+      round.add(event);
+    } else if (round.count() == 0) {
+      // The event's lane waits for the memory, and then reads the record again.
+      event.setJson(null);
+      runner.memory.take(Event.BYTES);
+      round.add(event);
+    }
+    return fits;
+  }
+
+  private byte[] json(LocalStream.Change change) {
+    KinesisDestination.@Nullable Precision precision = options.precision();
+    return precision == null
+        ? runner.json.forFunction(change.page(), change.record())
+        : runner.json.forKinesis(change.page(), change.record(), precision);
+  }
+
+  /// Reads the records of events whose memory is reserved. Blocks.
+  ///
+  /// @return false if the worker has stopped, which it does if the records have been trimmed. Its
+  ///   successor starts at the checkpoint, and reports that loss.
+  boolean readAgain(List<Event> batch) throws InterruptedException {
+    for (int failures = 0; mayCall(); failures++) {
+      ShardReader<LocalStream.Change> reader =
+          runner.open(shardId, batch.getFirst().before, _ -> stop());
+      try {
+        Iterator<Event> missing = batch.iterator();
+        Event next = missing.next();
+        // A read that does not advance has reached the end of the shard.
+        for (@Nullable Position last = null; mayCall() && !reader.position().equals(last); ) {
+          last = reader.position();
+          for (LocalStream.Change change : reader.read(Limits.GET_RECORDS_MAX)) {
+            if (change.page().sequenceNumber(change.record()).equals(next.sequenceNumber)) {
+              next.setJson(json(change));
+              if (!missing.hasNext()) {
+                return true;
+              }
+              next = missing.next();
+            }
+          }
+        }
+        stop();
+      } catch (IOException | ApiException e) {
+        onReadFailure(e.getMessage(), failures);
+      }
+    }
+    return false;
+  }
+
+  private void deliver() {
+    List<Lane> lanes =
+        round.lanes(options.parallelization()).stream()
+            .map(events -> new Lane(this, runner.memory, events))
+            .toList();
     List<CompletableFuture<Void>> others = new ArrayList<>();
-    for (List<Event> lane : lanes.subList(Math.min(1, lanes.size()), lanes.size())) {
+    for (Lane lane : lanes.subList(Math.min(1, lanes.size()), lanes.size())) {
       CompletableFuture<Void> end = new CompletableFuture<>();
       others.add(end);
       context.tasks().fork("trigger-lane", () -> deliver(lane, end));
@@ -354,15 +387,16 @@ final class ShardWorker implements Runnable {
       deliver(lanes.getFirst(), new CompletableFuture<>());
     }
     others.forEach(CompletableFuture::join);
+    runner.memory.release((long) round.count() * Event.BYTES);
   }
 
   /// A lane ends early only if the worker has stopped, so no later round can skip its records.
-  private void deliver(List<Event> lane, CompletableFuture<Void> end) {
-    try {
+  private void deliver(Lane lane, CompletableFuture<Void> end) {
+    try (lane) {
       if (runner.trigger.isDestination()) {
-        new KinesisSender(context, runner.trigger, this, runner.calls).deliver(lane);
+        new KinesisSender(context, runner.trigger, this, lane, runner.calls).deliver();
       } else {
-        new Invoker(context, runner.trigger, this, runner.calls).deliver(lane);
+        new Invoker(context, runner.trigger, this, lane, runner.calls).deliver();
       }
     } catch (InterruptedException _) {
       stop();

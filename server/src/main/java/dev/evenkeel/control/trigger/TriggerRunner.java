@@ -7,6 +7,7 @@ import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.ShardReader;
 import dev.evenkeel.data.stream.StreamConsumer;
 import dev.evenkeel.frontend.api.stream.RecordJson;
+import dev.evenkeel.platform.memory.FairPool;
 import dev.evenkeel.service.stream.LocalStream;
 import dev.evenkeel.service.stream.TableStream;
 import java.io.IOException;
@@ -29,9 +30,6 @@ final class TriggerRunner implements Runnable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Duration MISSING_STREAM_INTERVAL = Duration.ofSeconds(2);
 
-  /// The records that the workers may hold together.
-  private static final int MEMORY_BYTES = 16 << 20;
-
   /// An idle worker checks its shard after this many polls, although no write has woken it.
   private static final int POLLS_PER_WAKE = 20;
 
@@ -45,9 +43,13 @@ final class TriggerRunner implements Runnable {
   /// Limits the concurrent calls to the function, together with its other triggers.
   final Semaphore calls;
 
+  /// Limits the pages that all triggers read at once, because their size is known only afterwards.
+  final Semaphore reads;
+
+  final FairPool.Account memory;
+
   private final LocalStream stream;
   private final Signal changes;
-  private final Semaphore memory = new Semaphore(MEMORY_BYTES, true);
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /// By the group of the shard's partition.
@@ -63,7 +65,9 @@ final class TriggerRunner implements Runnable {
   /// @param led the active partition whose leader owns the shard
   private record Owned(long group, long led) {}
 
-  TriggerRunner(TriggerContext context, Trigger trigger, CopyGuard guard, Semaphore calls) {
+  TriggerRunner(
+      TriggerContext context, Trigger trigger, CopyGuard guard, Semaphore calls, Semaphore reads) {
+    this.reads = reads;
     this.context = context;
     this.trigger = trigger;
     this.guard = guard;
@@ -75,6 +79,7 @@ final class TriggerRunner implements Runnable {
     this.stream =
         new LocalStream(
             context.streams(), trigger.streamArn(), context.environment().clock(), this::select);
+    this.memory = context.environment().memory().heap().triggers().open();
   }
 
   /// Selects the shards that this process owns and is not reading yet.
@@ -110,6 +115,7 @@ final class TriggerRunner implements Runnable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
+      memory.close();
       ended.complete(null);
     }
   }
@@ -173,18 +179,6 @@ final class TriggerRunner implements Runnable {
   /// Returns the last failure to read or write checkpoints since the previous call, or null.
   @Nullable Exception takeFailure() {
     return failure.getAndSet(null);
-  }
-
-  /// Returns whether the memory is reserved, which it always is after waiting.
-  boolean reserveMemory(int bytes, boolean waits) throws InterruptedException {
-    if (waits) {
-      memory.acquire(bytes);
-    }
-    return waits || (!memory.hasQueuedThreads() && memory.tryAcquire(bytes));
-  }
-
-  void releaseMemory(int bytes) {
-    memory.release(bytes);
   }
 
   /// Returns the states of the shards that this process has claimed. Does not block.

@@ -47,6 +47,11 @@ public final class Triggers implements AutoCloseable {
 
   private static final int SYMPTOMS_MAX = 20;
 
+  /// A page with its JSON, while it is being read.
+  private static final int PAGE_HEAP_BYTES = 4 * LocalStream.PAGE_BYTES_MAX;
+
+  private static final int READS_MAX = 64;
+
   private final TriggerContext context;
   private final TriggerStore store;
   private final CopyGuard guard;
@@ -61,6 +66,8 @@ public final class Triggers implements AutoCloseable {
   /// The permits for calls, by function. Accessed only by the delivery task.
   private final Map<String, Semaphore> calls = new HashMap<>();
 
+  private final Semaphore reads;
+
   /// Set when alarms are evaluated here, so that other processes do not read every checkpoint.
   private final AtomicBoolean isStatusWanted = new AtomicBoolean();
 
@@ -69,6 +76,8 @@ public final class Triggers implements AutoCloseable {
 
   public Triggers(TriggerContext context) {
     this.context = context;
+    long pages = context.environment().memory().heap().triggers().capacity() / PAGE_HEAP_BYTES;
+    this.reads = new Semaphore(Math.clamp(pages, 2, READS_MAX), true);
     this.store = new TriggerStore(context.system());
     this.guard = new CopyGuard(context.identity(), HOSTS, this::onCopy);
     this.destinations = new Destinations(this, context, guard::check);
@@ -229,6 +238,9 @@ public final class Triggers implements AutoCloseable {
         delivery.deferred("trigger " + runner.trigger.uuid() + " cannot continue", failure);
       }
     }
+    Set<String> functions = new HashSet<>();
+    runners.values().forEach(runner -> functions.add(runner.trigger.function()));
+    calls.keySet().retainAll(functions);
     // A changed trigger starts again once the calls of its previous version have ended.
     wanted.stream().filter(each -> !runners.containsKey(each.uuid())).forEach(this::startRunner);
     if (delivery.isStopped()) {
@@ -242,7 +254,7 @@ public final class Triggers implements AutoCloseable {
     Semaphore permits =
         calls.computeIfAbsent(
             trigger.function(), _ -> new Semaphore(context.options().concurrency(), true));
-    TriggerRunner runner = new TriggerRunner(context, trigger, guard, permits);
+    TriggerRunner runner = new TriggerRunner(context, trigger, guard, permits, reads);
     runners.put(trigger.uuid(), runner);
     context
         .tasks()

@@ -4,7 +4,7 @@
 /// Triggers             one per process: follows the catalogue, and cleans up on the system leader
 ///  └ TriggerRunner     one per active trigger: finds the shards that this process owns
 ///     └ ShardWorker    one per shard: reads a round of records, and stores the checkpoint
-///        └ Invoker     one thread per lane of a round: calls, retries, bisects and discards
+///        └ Invoker     one thread per Lane of a round: calls, retries, bisects and discards
 /// ```
 ///
 /// A process *owns* the shards of the partitions that it leads. A closed shard belongs to the owner
@@ -22,6 +22,8 @@
 /// * A worker *claims* the checkpoint before its first call. It waits for the previous claim's
 ///   release for as long as that claim's process is reachable and a call could still be running.
 ///   Every write is conditional on the claim, so a former owner cannot move the checkpoint.
+/// * Records are in memory only during a call, and each trigger has a part of the memory that no
+///   other can take. A failing function, stream or queue therefore delays only its own deliveries.
 /// * No worker starts before `CopyGuard` has established that this cluster is not a copy.
 ///
 /// A cluster without triggers runs no task of this package. The first trigger creates the internal

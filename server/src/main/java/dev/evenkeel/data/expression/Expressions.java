@@ -2,27 +2,29 @@ package dev.evenkeel.data.expression;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.platform.memory.HeapCache;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Parses and binds expressions. Caches the unbound trees of recently seen texts, because
-/// applications reuse a few texts with many different values. Thread-safe; each node has one
-/// instance.
+/// applications reuse a few texts with many different values. Thread-safe.
 ///
 /// Every method throws a ValidationException with AWS's message if the expression is invalid.
 public final class Expressions {
-  /// Limit on the total length of the cached texts. A tree takes about 30 times as much memory as
-  /// its text.
-  private static final long CACHED_CHARS_MAX = 1L << 20;
+  /// The densest texts, such as `a,b,c`, have a path and its strings for every two characters.
+  private static final long TREE_BYTES_PER_CHAR = 80;
 
   /// Maximum number of UTF-8 bytes per `char`.
   private static final long UTF_8_BYTES_MAX = 3;
 
-  private record Text(ExpressionKind kind, String text) {}
+  private record Text(ExpressionKind kind, String text) implements HeapCache.Key<Syntax> {
+    @Override
+    public long heapBytes(Syntax syntax) {
+      return TREE_BYTES_PER_CHAR * text.length();
+    }
+  }
 
   /// A parsed expression, before names and values are bound.
   private sealed interface Syntax {
@@ -33,30 +35,29 @@ public final class Expressions {
     record Paths(List<Path> paths) implements Syntax {}
   }
 
-  private final Cache<Text, Syntax> syntax;
+  private final HeapCache cache;
 
   /// Whether the error for an oversized condition includes its size.
   private final boolean sizesShown;
 
+  /// Creates an instance that caches nothing.
   public Expressions() {
-    this(
-        Caffeine.newBuilder()
-            .maximumWeight(CACHED_CHARS_MAX)
-            .weigher((Text text, Syntax _) -> text.text.length())
-            .executor(Runnable::run)
-            .build(),
-        false);
+    this(HeapCache.NONE);
   }
 
-  private Expressions(Cache<Text, Syntax> syntax, boolean sizesShown) {
-    this.syntax = syntax;
+  public Expressions(HeapCache cache) {
+    this(cache, false);
+  }
+
+  private Expressions(HeapCache cache, boolean sizesShown) {
+    this.cache = cache;
     this.sizesShown = sizesShown;
   }
 
   /// Returns a variant for transactions, where AWS's error for an oversized condition includes its
   /// size. The variant shares this instance's cache.
   public Expressions showingSizes() {
-    return new Expressions(syntax, true);
+    return new Expressions(cache, true);
   }
 
   /// Rejects an empty expression. Call this for every expression in a Query or Scan before parsing
@@ -118,7 +119,7 @@ public final class Expressions {
 
   private Syntax syntax(ExpressionKind kind, String text) {
     checkSize(kind, text);
-    return syntax.get(new Text(kind, text), Expressions::parse);
+    return cache.get(new Text(kind, text), Expressions::parse);
   }
 
   private static Syntax parse(Text text) {

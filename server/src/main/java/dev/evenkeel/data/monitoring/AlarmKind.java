@@ -20,6 +20,7 @@ public enum AlarmKind {
   UNDER_REPLICATED("UnderReplicated", false, 600),
   DISK_FULL("DiskFull", true, 60),
   DISK_SPACE_LOW("DiskSpaceLow", false, 300),
+  HEAP_NEARLY_FULL("HeapNearlyFull", true, 120),
   CLOCK_SKEW("ClockSkew", false, 300),
   CERTIFICATE_EXPIRING("CertificateExpiring", false, 0),
   TASK_FAILING("TaskFailing", false, 600),

@@ -12,6 +12,7 @@ import dev.evenkeel.frontend.policy.Policy;
 import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.frontend.policy.StoredPolicies;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.memory.HeapCache;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class Authorizer {
   private final Clock clock;
   private final AuditLog audit;
   private final Supplier<Optional<Authorizer>> home;
-  private final StoredPolicies policies = new StoredPolicies();
+  private final StoredPolicies policies;
   private final TableSelection tablesWithPolicies;
 
   /// @param home another region of this process, whose users and roles are also valid in this one
@@ -39,7 +40,9 @@ public final class Authorizer {
       Arns arns,
       Clock clock,
       AuditLog audit,
-      Supplier<Optional<Authorizer>> home) {
+      Supplier<Optional<Authorizer>> home,
+      HeapCache cache) {
+    this.policies = new StoredPolicies(cache);
     this.home = home;
     this.catalogue = catalogue;
     this.arns = arns;

@@ -4,7 +4,11 @@ import dev.evenkeel.frontend.policy.Principal;
 import org.jspecify.annotations.Nullable;
 
 /// An access key, and the principal that requests signed with it act as.
-public record Credential(AccessKey key, Principal principal) {
+public record Credential(AccessKey key, Principal principal, SigningKeys signingKeys) {
+  public Credential(AccessKey key, Principal principal) {
+    this(key, principal, new SigningKeys(key.secret()));
+  }
+
   /// Looks up credentials without blocking.
   @FunctionalInterface
   public interface Source {

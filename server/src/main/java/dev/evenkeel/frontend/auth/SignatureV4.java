@@ -26,7 +26,6 @@ final class SignatureV4 implements Authenticator {
   private final Credential.Source credentials;
   private final Scope scope;
   private final Clock clock;
-  private final SigningKeys signingKeys = new SigningKeys();
 
   SignatureV4(Credential.Source credentials, Scope scope, Clock clock) {
     this.credentials = credentials;
@@ -50,7 +49,9 @@ final class SignatureV4 implements Authenticator {
       throw AuthErrors.mismatch();
     }
     requireSignature(
-        claim, CanonicalRequest.of(head, claim.signedHeaders(), bodyHash), credential.key());
+        claim,
+        CanonicalRequest.of(head, claim.signedHeaders(), bodyHash),
+        credential.signingKeys());
     return credential.principal();
   }
 
@@ -150,7 +151,8 @@ final class SignatureV4 implements Authenticator {
     }
   }
 
-  private void requireSignature(SignatureClaim claim, String canonicalRequest, AccessKey key) {
+  private void requireSignature(
+      SignatureClaim claim, String canonicalRequest, SigningKeys signingKeys) {
     Digests digests = Digests.forCurrentThread();
     String toSign =
         SignatureClaim.ALGORITHM
@@ -162,8 +164,7 @@ final class SignatureV4 implements Authenticator {
             + digests.sha256(canonicalRequest.getBytes(StandardCharsets.ISO_8859_1));
     byte[] expected =
         digests.hmac(
-            signingKeys.of(key, claim.scopeDate(), new Scope(claim.region(), claim.service())),
-            toSign);
+            signingKeys.of(claim.scopeDate(), new Scope(claim.region(), claim.service())), toSign);
     byte[] expectedText = HexFormat.of().formatHex(expected).getBytes(StandardCharsets.US_ASCII);
     byte[] sentText = claim.signature().getBytes(StandardCharsets.ISO_8859_1);
     if (!MessageDigest.isEqual(expectedText, sentText)) {

@@ -1,34 +1,38 @@
 package dev.evenkeel.frontend.auth;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.charset.StandardCharsets;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
-/// Derives signing keys from secrets. A signing key is valid for one access key and one day, so
-/// recently used ones are cached.
+/// Derives the signing keys of one access key. A client uses the same one all day, so the latest is
+/// kept. Thread-safe.
 ///
 /// Source: [Calculate the
 /// signature](https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv-create-signed-request.html#calculate-signature)
-final class SigningKeys {
-  /// Each cache entry takes about 200 bytes.
-  private static final int CACHED_MAX = 10_000;
+public final class SigningKeys {
+  /// Some services accept any region, and a caller could fill that name with kilobytes.
+  private static final int KEPT_REGION_CHARS_MAX = 64;
 
-  private final Cache<CacheKey, SecretKeySpec> cache =
-      Caffeine.newBuilder().maximumSize(CACHED_MAX).executor(Runnable::run).build();
+  private final String secret;
+  private volatile @Nullable Derived latest;
 
-  /// Includes the whole access key, so that an ID added again with a new secret gets a new entry.
-  private record CacheKey(AccessKey key, String date, Scope scope) {}
+  private record Derived(String date, Scope scope, SecretKeySpec key) {}
+
+  SigningKeys(String secret) {
+    this.secret = secret;
+  }
 
   /// @param date `yyyyMMdd`
-  SecretKeySpec of(AccessKey key, String date, Scope scope) {
-    CacheKey cacheKey = new CacheKey(key, date, scope);
-    SecretKeySpec signingKey = cache.getIfPresent(cacheKey);
-    if (signingKey == null) {
-      signingKey = derive(key.secret(), date, scope);
-      cache.put(cacheKey, signingKey);
+  SecretKeySpec of(String date, Scope scope) {
+    @Nullable Derived known = latest;
+    if (known != null && known.date.equals(date) && known.scope.equals(scope)) {
+      return known.key;
     }
-    return signingKey;
+    SecretKeySpec key = derive(secret, date, scope);
+    if (scope.region().length() <= KEPT_REGION_CHARS_MAX) {
+      latest = new Derived(date, scope, key);
+    }
+    return key;
   }
 
   static SecretKeySpec derive(String secret, String date, Scope scope) {

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.iam;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.cluster.catalogue.IamStore;
+import dev.evenkeel.cluster.catalogue.Room;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Authorizer;
@@ -69,6 +70,7 @@ public final class Iam {
       Options options,
       IamStore store,
       Authorizer authorizer,
+      Room room,
       Operations.Faults faults) {
     this.entities = new Entities(store, environment, time);
     this.authorizer = authorizer;
@@ -79,6 +81,7 @@ public final class Iam {
             options.issuer,
             entities,
             authorizer.policies(),
+            environment.memory().heap().cache(),
             () -> options.home.get().map(home -> home.principals));
     this.signOuts = new ConsoleSignOuts(entities);
     List<QueryOperation> all = new ArrayList<>();
@@ -98,7 +101,8 @@ public final class Iam {
                 authorizer.policies(),
                 new WebIdentities(entities, options.fetcher))
             .all());
-    this.dispatcher = new QueryDispatcher(all, entities, authorizer, environment.tasks(), faults);
+    this.dispatcher =
+        new QueryDispatcher(all, entities, authorizer, room, environment.tasks(), faults);
   }
 
   public Authorizer authorizer() {

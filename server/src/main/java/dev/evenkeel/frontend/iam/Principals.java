@@ -1,7 +1,5 @@
 package dev.evenkeel.frontend.iam;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.cluster.catalogue.IamEntity.PolicyRef;
@@ -18,6 +16,7 @@ import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.frontend.policy.Principal.Attachment;
 import dev.evenkeel.frontend.policy.Principal.Source;
 import dev.evenkeel.frontend.policy.StoredPolicies;
+import dev.evenkeel.platform.memory.HeapCache;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,13 @@ import org.jspecify.annotations.Nullable;
 /// Results are cached, and are valid only for the state of the view that they were built from. A
 /// revocation therefore takes effect as soon as the view has it.
 public final class Principals implements Credential.Source {
-  private static final int CACHED_MAX = 20_000;
+  /// The credential, its signing key, and a principal without policies and tags.
+  private static final int CREDENTIAL_BYTES = 3 << 10;
+
+  private static final int TAG_BYTES = 160;
+
+  /// A token is kept as text, and as the tags and claims of the principal.
+  private static final int BYTES_PER_TOKEN_CHAR = 12;
 
   private final AccessKeys keys;
   private final Issuer issuer;
@@ -41,9 +46,24 @@ public final class Principals implements Credential.Source {
   /// See [Iam.Options#home].
   private final Supplier<Optional<Principals>> home;
 
-  /// By access key ID.
-  private final Cache<String, Cached> cache =
-      Caffeine.newBuilder().maximumSize(CACHED_MAX).executor(Runnable::run).build();
+  private final HeapCache cache;
+
+  /// Keeps this region's entries apart, without keeping the region in memory after a reset.
+  private final Object region = new Object();
+
+  /// @param keyId an access key ID
+  private record Key(Object region, String keyId) implements HeapCache.Key<Cached> {
+    /// The policies count too, because the entry keeps them after their own have been evicted.
+    @Override
+    public long heapBytes(Cached cached) {
+      return CREDENTIAL_BYTES
+          + cached.tagBytes
+          + cached.credential.principal().policies().stream()
+              .mapToLong(each -> each.policy().heapBytes())
+              .sum()
+          + (cached.token == null ? 0L : (long) BYTES_PER_TOKEN_CHAR * cached.token.length());
+    }
+  }
 
   /// @param basis the entry of the key file that the secret is, or is derived from
   /// @param token the session token, or null if the key needs none
@@ -52,15 +72,18 @@ public final class Principals implements Credential.Source {
       long generation,
       AccessKey basis,
       @Nullable String token,
-      long expirySeconds) {}
+      long expirySeconds,
+      long tagBytes) {}
 
   Principals(
       AccessKeys keys,
       Issuer issuer,
       Entities entities,
       StoredPolicies policies,
+      HeapCache cache,
       Supplier<Optional<Principals>> home) {
     this.home = home;
+    this.cache = cache;
     this.keys = keys;
     this.issuer = issuer;
     this.entities = entities;
@@ -74,13 +97,14 @@ public final class Principals implements Credential.Source {
   @Override
   public @Nullable Credential find(String keyId, @Nullable String token) {
     long generation = entities.view().generation();
-    @Nullable Cached found = cache.getIfPresent(keyId);
+    Key key = new Key(region, keyId);
+    @Nullable Cached found = cache.get(key);
     if (found == null || found.generation != generation || !isValid(found, token)) {
       found = resolve(keyId, token, generation);
       if (found == null) {
         return home.get().map(other -> other.find(keyId, token)).orElse(null);
       }
-      cache.put(keyId, found);
+      cache.put(key, found);
     }
     if (found.token != null && entities.nowMillis() / 1_000 >= found.expirySeconds) {
       throw ApiException.of(
@@ -98,7 +122,8 @@ public final class Principals implements Credential.Source {
   private @Nullable Cached resolve(String keyId, @Nullable String token, long generation) {
     @Nullable AccessKey stored = keys.find(keyId);
     if (stored != null) {
-      return new Cached(new Credential(stored, of(stored, policies)), generation, stored, null, 0);
+      return new Cached(
+          new Credential(stored, of(stored, policies)), generation, stored, null, 0, 0);
     }
     @Nullable IamEntity user = entities.view().owner(keyId);
     if (user != null) {
@@ -107,7 +132,12 @@ public final class Principals implements Credential.Source {
         if (key.id().equals(keyId) && key.isActive() && basis != null) {
           AccessKey derived = new AccessKey(keyId, secret(basis, key), Instant.EPOCH);
           return new Cached(
-              new Credential(derived, ofUser(user, keyId)), generation, basis, null, 0);
+              new Credential(derived, ofUser(user, keyId)),
+              generation,
+              basis,
+              null,
+              0,
+              tagBytes(user));
         }
       }
     }
@@ -128,12 +158,23 @@ public final class Principals implements Credential.Source {
         new Credential(
             new AccessKey(keyId, signed.secret(), Instant.EPOCH), ofSession(role, session));
     return new Cached(
-        credential, generation, signed.clusterSecret(), token, session.expirySeconds());
+        credential,
+        generation,
+        signed.clusterSecret(),
+        token,
+        session.expirySeconds(),
+        tagBytes(role));
+  }
+
+  private static long tagBytes(IamEntity owner) {
+    return owner.tags().entrySet().stream()
+        .mapToLong(tag -> TAG_BYTES + 2L * (tag.getKey().length() + tag.getValue().length()))
+        .sum();
   }
 
   /// Returns the credentials that can be resolved without the catalogue.
   public static Credential.Source ofKeyFile(AccessKeys keys) {
-    StoredPolicies policies = new StoredPolicies();
+    StoredPolicies policies = new StoredPolicies(HeapCache.NONE);
     return (keyId, _) -> {
       @Nullable AccessKey key = keys.find(keyId);
       return key == null ? null : new Credential(key, of(key, policies));

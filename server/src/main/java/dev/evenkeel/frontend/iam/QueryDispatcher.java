@@ -1,9 +1,11 @@
 package dev.evenkeel.frontend.iam;
 
+import dev.evenkeel.cluster.catalogue.Room;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.AuditLog;
 import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.CatalogueGrowth;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.api.Origin;
@@ -29,6 +31,7 @@ public final class QueryDispatcher implements Dispatcher {
   private final Map<String, QueryOperation> byName = new TreeMap<>();
   private final Entities entities;
   private final Authorizer authorizer;
+  private final Room room;
   private final Tasks tasks;
   private final Operations.Faults faults;
 
@@ -36,11 +39,13 @@ public final class QueryDispatcher implements Dispatcher {
       List<QueryOperation> operations,
       Entities entities,
       Authorizer authorizer,
+      Room room,
       Tasks tasks,
       Operations.Faults faults) {
     operations.forEach(operation -> byName.put(operation.name(), operation));
     this.entities = entities;
     this.authorizer = authorizer;
+    this.room = room;
     this.tasks = tasks;
     this.faults = faults;
   }
@@ -128,6 +133,9 @@ public final class QueryDispatcher implements Dispatcher {
 
   private Response execute(QueryOperation called, Form form, Subject subject, Origin origin) {
     try {
+      if (CatalogueGrowth.adds(called.name())) {
+        room.requireForRecords(ApiException.Kind.IAM_LIMIT_EXCEEDED);
+      }
       Xml result = called.handler().run(form, subject, origin);
       if (result.find("AccessKeyId") instanceof String issued) {
         form.accepted().put("AccessKeyId", issued);

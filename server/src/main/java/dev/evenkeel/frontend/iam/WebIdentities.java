@@ -170,6 +170,7 @@ final class WebIdentities {
     URI discovery =
         URI.create(ProviderOperations.SCHEME + provider.name().replaceFirst("/$", "") + DISCOVERY);
     URL url = discovery.toURL();
+    fetchedKeys.keySet().removeIf(name -> entities.view().find(provider.kind(), name) == null);
     return fetchedKeys.computeIfAbsent(
         provider.name(),
         _ ->

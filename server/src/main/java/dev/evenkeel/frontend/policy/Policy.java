@@ -11,10 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// A parsed policy document. Thread-safe.
 public final class Policy {
   /// More than the server has, but a bound on what `evenkeel policy check` can add.
-  private static final int CACHED_ACTIONS_MAX = 512;
+  private static final int CACHED_ACTIONS_MAX = 32;
+
+  private static final int ACTION_BYTES = 160;
+
+  /// The densest documents have a pattern or a condition value for every four characters.
+  private static final int BYTES_PER_CHAR = 30;
 
   /// A policy that neither allows nor denies anything.
-  public static final Policy EMPTY = new Policy(List.of(), Map.of());
+  public static final Policy EMPTY = new Policy(List.of(), Map.of(), 0);
 
   /// What a policy is attached to, which decides the elements that it must have.
   public enum Type {
@@ -28,22 +33,30 @@ public final class Policy {
 
   private final List<Statement> statements;
   private final Map<String, String> principalIds;
+  private final int chars;
   private final Map<String, List<Statement>> byAction = new ConcurrentHashMap<>();
 
-  Policy(List<Statement> statements, Map<String, String> principalIds) {
+  private Policy(List<Statement> statements, Map<String, String> principalIds, int chars) {
+    this.chars = chars;
     this.statements = statements;
     this.principalIds = principalIds;
   }
 
   public static Policy parse(String document, Type type) throws InvalidPolicyException {
-    return new Policy(PolicyParser.parse(document, type), Map.of());
+    return new Policy(PolicyParser.parse(document, type), Map.of(), document.length());
   }
 
   /// Returns a policy that grants nothing to a later user or role with the name of one of these.
   ///
   /// @param ids unique IDs by ARN
   public Policy boundTo(Map<String, String> ids) {
-    return new Policy(statements, ids);
+    return new Policy(statements, ids, chars);
+  }
+
+  /// Returns an upper estimate of the heap that the policy and its document take.
+  public long heapBytes() {
+    return (long) BYTES_PER_CHAR * chars
+        + CACHED_ACTIONS_MAX * (ACTION_BYTES + 4L * statements.size());
   }
 
   /// Returns the ARNs in the `Principal` and `NotPrincipal` elements.

@@ -1,24 +1,24 @@
 package dev.evenkeel.frontend.policy;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.platform.memory.HeapCache;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// Caches the parsed form of documents that were validated before they were stored. Thread-safe.
 public final class StoredPolicies {
-  /// The total length of the cached documents. Parsed, they take about ten bytes per character.
-  private static final long CHARS_MAX = 4 << 20;
+  private record Document(String text, Policy.Type type, Map<String, String> principalIds)
+      implements HeapCache.Key<Policy> {
+    @Override
+    public long heapBytes(Policy policy) {
+      return policy.heapBytes();
+    }
+  }
 
-  private record Key(String document, Policy.Type type, Map<String, String> principalIds) {}
+  private final HeapCache cache;
 
-  private final Cache<Key, Policy> cache =
-      Caffeine.newBuilder()
-          .maximumWeight(CHARS_MAX)
-          .<Key, Policy>weigher((key, _) -> key.document.length())
-          .executor(Runnable::run)
-          .build();
+  public StoredPolicies(HeapCache cache) {
+    this.cache = cache;
+  }
 
   public Policy identity(String document) {
     return of(document, Policy.Type.IDENTITY, Map.of());
@@ -26,16 +26,14 @@ public final class StoredPolicies {
 
   /// @param principalIds see [Policy#boundTo]
   public Policy of(String document, Policy.Type type, Map<String, String> principalIds) {
-    Key key = new Key(document, type, principalIds);
-    @Nullable Policy policy = cache.getIfPresent(key);
-    if (policy == null) {
-      try {
-        policy = Policy.parse(document, type).boundTo(principalIds);
-      } catch (InvalidPolicyException e) {
-        throw ApiException.internal("a stored policy cannot be enforced: " + e.reason());
-      }
-      cache.put(key, policy);
+    return cache.get(new Document(document, type, principalIds), StoredPolicies::parse);
+  }
+
+  private static Policy parse(Document document) {
+    try {
+      return Policy.parse(document.text, document.type).boundTo(document.principalIds);
+    } catch (InvalidPolicyException e) {
+      throw ApiException.internal("a stored policy cannot be enforced: " + e.reason());
     }
-    return policy;
   }
 }

@@ -27,11 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// One storage node of a single-process region. Each time it is opened it gets a new environment,
 /// whose threads end when it is closed.
 public final class EmbeddedNode implements AutoCloseable {
-  /// The fraction of the heap that all in-memory nodes together may fill with data. Beyond it,
-  /// writes are rejected as if the disk were full. The remainder is left for requests and
-  /// uncollected garbage.
-  private static final double DATA_HEAP_FRACTION = 0.6;
-
   private final Shared shared;
   private final int number;
   private final Quarantine quarantine;
@@ -109,9 +104,7 @@ public final class EmbeddedNode implements AutoCloseable {
   private RealEnvironment inMemory() {
     MemoryItemStore store = MemoryItemStore.create();
     items = store;
-    double heap = Runtime.getRuntime().maxMemory();
-    long capacity = (long) (DATA_HEAP_FRACTION * heap / shared.zones.zones().size());
-    return RealEnvironment.inMemory(capacity, store::heldBytes, shared.fatal);
+    return RealEnvironment.onHeap(store::heldBytes, shared.fatal);
   }
 
   private StorageNode open(

@@ -18,6 +18,11 @@ public interface Environment {
     return Memory.UNLIMITED;
   }
 
+  /// Returns the fraction of the process's maximum heap that is in use now, including garbage.
+  default double usedHeapShare() {
+    return 0;
+  }
+
   /// Returns the longest time that a task recently waited for an event loop, a virtual thread or
   /// the read pool. Each call starts the next measurement, so call it regularly while it matters.
   default long queueDelayNanos() {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Reservations share a capacity. One at a time may instead use the *overflow*, which is larger.
 /// Work that grows step by step therefore cannot all fail halfway, and the largest work gets its
 /// turn beside a stream of smaller work.
-public final class MemoryPool {
+public final class MemoryPool implements MemoryUse {
   /// Work up to this size is not counted and never fails. The limits on the number of requests
   /// bound it.
   public static final int FREE_BYTES = 64 << 10;
@@ -45,11 +45,13 @@ public final class MemoryPool {
     return new Reservation(true);
   }
 
+  @Override
   public long capacity() {
     return capacity;
   }
 
   /// Returns the total size of the counted reservations.
+  @Override
   public long reservedBytes() {
     lock.lock();
     try {

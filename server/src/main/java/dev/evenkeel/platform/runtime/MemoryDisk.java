@@ -1,6 +1,8 @@
 package dev.evenkeel.platform.runtime;
 
 import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.platform.memory.Heap;
+import dev.evenkeel.platform.memory.HeapShare;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.List;
@@ -12,15 +14,39 @@ import org.jspecify.annotations.Nullable;
 /// An in-memory [Disk] for nodes that persist nothing. Files are sparse: unwritten and all-zero
 /// ranges use no memory.
 final class MemoryDisk implements Disk {
+  private static final long NEARLY_EMPTY_BYTES = 1 << 20;
+
   private final ConcurrentSkipListMap<String, MemoryFile> files = new ConcurrentSkipListMap<>();
   private final AtomicLong freeBytes;
-  private final LongSupplier others;
+
+  /// The space that other users of the heap have left.
+  private LongSupplier sharedBytes = () -> Long.MAX_VALUE;
+
+  private HeapShare.@Nullable Holder holder;
 
   /// @param capacityBytes the total capacity for all files
-  /// @param others supplies the bytes of that capacity currently used for other purposes
-  MemoryDisk(long capacityBytes, LongSupplier others) {
+  MemoryDisk(long capacityBytes) {
     this.freeBytes = new AtomicLong(capacityBytes);
-    this.others = others;
+  }
+
+  /// Creates a disk whose files count towards the heap's share for items, together with a store.
+  static MemoryDisk onHeap(Heap heap, LongSupplier itemBytes) {
+    long capacity = heap.items().capacity();
+    MemoryDisk disk = new MemoryDisk(capacity);
+    LongSupplier held = () -> capacity - disk.freeBytes.get() + itemBytes.getAsLong();
+    disk.holder = heap.items().track(held);
+    // A database needs its log even to start, and another one may have filled the share. A nearly
+    // empty database therefore gets a little more, so that it can still be reset.
+    disk.sharedBytes =
+        () -> heap.freeForItems() + (held.getAsLong() < NEARLY_EMPTY_BYTES ? capacity / 8 : 0);
+    return disk;
+  }
+
+  /// Stops counting towards the heap's share.
+  void close() {
+    if (holder != null) {
+      holder.close();
+    }
   }
 
   /// Does nothing, because directories exist implicitly.
@@ -65,7 +91,7 @@ final class MemoryDisk implements Disk {
 
   @Override
   public long freeBytes() {
-    return freeBytes.get() - others.getAsLong();
+    return Math.min(freeBytes.get(), sharedBytes.getAsLong());
   }
 
   private MemoryFile remove(String name) throws IOException {

@@ -6,6 +6,7 @@ import dev.evenkeel.platform.environment.Entropy;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.memory.Heap;
 import dev.evenkeel.platform.memory.Memory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   public static final Clock CLOCK = new SystemClock();
 
   private final Entropy entropy = new SystemEntropy();
-  private final Memory memory = Memory.of(Runtime.getRuntime().maxMemory());
+  private final Memory memory = Memory.of(heap());
   private final QueueProbe virtualThreads =
       new QueueProbe(Thread::startVirtualThread, CLOCK::monotonicNanos);
   private final QueueProbe reads;
@@ -44,6 +45,18 @@ public final class RealEnvironment implements Environment, AutoCloseable {
       // Warn only in a multi-node cluster. Nodes in one process pause together, which is harmless.
       HypervisorWarning.logIfVirtualized();
     }
+  }
+
+  /// Returns the heap of this process, which all its environments share.
+  public static Heap heap() {
+    return ThisProcess.HEAP;
+  }
+
+  /// Loaded on first use, because short commands need only the clock.
+  private static final class ThisProcess {
+    static final Heap HEAP = Heap.of(Runtime.getRuntime().maxMemory(), CLOCK::monotonicNanos);
+
+    private ThisProcess() {}
   }
 
   /// Returns the files in a directory, for code that runs before an environment is open.
@@ -76,15 +89,15 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   /// @param capacityBytes the total capacity for all files
   /// @param fatal as for [#open]
   public static RealEnvironment inMemory(long capacityBytes, Consumer<Throwable> fatal) {
-    return inMemory(capacityBytes, () -> 0, fatal);
+    return new RealEnvironment(new MemoryDisk(capacityBytes), new FatalErrors(fatal), null);
   }
 
-  /// Creates an in-memory environment whose capacity is shared with other uses.
+  /// Creates the environment of an in-memory database. Its disk is full when the files and items of
+  /// all databases in the process have reached their share of the heap.
   ///
-  /// @param others supplies the bytes currently used for other purposes; must be thread-safe
-  public static RealEnvironment inMemory(
-      long capacityBytes, LongSupplier others, Consumer<Throwable> fatal) {
-    return new RealEnvironment(new MemoryDisk(capacityBytes, others), new FatalErrors(fatal), null);
+  /// @param itemBytes the heap that the node's store takes; must be thread-safe
+  public static RealEnvironment onHeap(LongSupplier itemBytes, Consumer<Throwable> fatal) {
+    return new RealEnvironment(MemoryDisk.onHeap(heap(), itemBytes), new FatalErrors(fatal), null);
   }
 
   /// Creates an in-memory environment with a network, for a node of a multi-node cluster.
@@ -94,7 +107,7 @@ public final class RealEnvironment implements Environment, AutoCloseable {
       long capacityBytes, NetworkOptions network, Consumer<Throwable> fatal) throws IOException {
     FatalErrors errors = new FatalErrors(fatal);
     return new RealEnvironment(
-        new MemoryDisk(capacityBytes, () -> 0), errors, NettyNetwork.open(network, errors));
+        new MemoryDisk(capacityBytes), errors, NettyNetwork.open(network, errors));
   }
 
   /// Returns the virtual threads of all open environments, which the JDK does not list.
@@ -149,6 +162,12 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   }
 
   @Override
+  public double usedHeapShare() {
+    Runtime jvm = Runtime.getRuntime();
+    return (double) (jvm.totalMemory() - jvm.freeMemory()) / heap().bytes();
+  }
+
+  @Override
   public double idleCpuShare() {
     return Machine.CPU.share();
   }
@@ -165,6 +184,9 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   @Override
   public void close() {
     tasks.close();
+    if (disk instanceof MemoryDisk files) {
+      files.close();
+    }
     if (sockets != null) {
       sockets.close();
     }

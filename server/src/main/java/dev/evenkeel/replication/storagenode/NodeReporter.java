@@ -123,7 +123,8 @@ final class NodeReporter {
         avoidsLeadership() || isStopping,
         reserve.spareBytes(),
         delays.delays(),
-        leaderRank.getAsInt());
+        leaderRank.getAsInt(),
+        environment.memory().heap().bytes());
   }
 
   /// See [Peers#setArchiveReportSource].

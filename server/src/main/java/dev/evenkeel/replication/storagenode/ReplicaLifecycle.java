@@ -102,6 +102,7 @@ final class ReplicaLifecycle {
       if (replicas.hasDescendant(request.partition())) {
         return new Declined("the partition has been split");
       }
+      ReplicaMemory.requireRoomForAnother(context.environment().memory().heap());
       create(request);
       return Result.CONFIRMED;
     } catch (IOException e) {

@@ -16,6 +16,8 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.memory.Heap;
+import dev.evenkeel.platform.memory.HeapShare;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -32,6 +34,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +63,10 @@ public final class StorageNode implements AutoCloseable {
   private final SpaceReclaimer reclaimer;
   private final TaskRunner runner;
   private final Preloading preloading;
+
+  /// Null until the replicas have been recovered.
+  private volatile HeapShare.@Nullable Holder memory;
+
   private volatile Predicate<Feature> allowedFeatures = feature -> feature.isIn(Feature.OLDEST);
   private final Ticker ticker;
   private final ReplicaRemover replicaRemover;
@@ -260,7 +267,7 @@ public final class StorageNode implements AutoCloseable {
     setup.file.markInitialized(setup.environment);
     StorageNode node = new StorageNode(setup, log);
     try {
-      node.recover(recovery);
+      node.recover(recovery, setup.zones);
     } catch (IOException e) {
       log.close();
       throw e;
@@ -269,8 +276,11 @@ public final class StorageNode implements AutoCloseable {
     return node;
   }
 
-  private void recover(GroupRecovery recovery) throws IOException {
-    for (GroupRecovery.RecoveredReplica found : recovery.finish(self())) {
+  private void recover(GroupRecovery recovery, Zones zones) throws IOException {
+    List<GroupRecovery.RecoveredReplica> recovered = recovery.finish(self());
+    Heap heap = context.environment().memory().heap();
+    ReplicaMemory.requireRoomToStart(heap, recovered.size(), zones);
+    for (GroupRecovery.RecoveredReplica found : recovered) {
       StorageReplica replica = new StorageReplica(context, found.state(), found.recovered());
       if (!found.hasFirstRecord()) {
         replica.beginAsChild();
@@ -281,6 +291,7 @@ public final class StorageNode implements AutoCloseable {
     if (dropped.addAll(recovery.removedWithRecords())) {
       checkpointer.request();
     }
+    memory = heap.openReplicas().track(() -> (long) replicaCount() * Heap.REPLICA_BYTES);
   }
 
   private void start(Zones zones) throws IOException {
@@ -306,6 +317,10 @@ public final class StorageNode implements AutoCloseable {
   public boolean knowsLeader(long group) {
     StorageReplica replica = replicas.get(group);
     return routes.find(group) != null || (replica != null && replica.serves());
+  }
+
+  public int replicaCount() {
+    return replicas.size();
   }
 
   public Collection<StorageReplica> replicas() {
@@ -556,6 +571,7 @@ public final class StorageNode implements AutoCloseable {
     // The messenger is closed, so clearing the replicas cannot make peers think that they are
     // missing.
     replicas.clear();
+    Objects.requireNonNull(memory).close();
     context.log().close();
     return true;
   }

@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.vector;
 
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.memory.HeapShare;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.Work;
@@ -21,7 +22,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// The heap memory and the background time that a process has for cached vectors. Thread-safe.
-public final class VectorMemory {
+public final class VectorMemory implements AutoCloseable {
   /// A range that was searched this recently is never evicted. Otherwise two ranges that do not fit
   /// together would keep evicting each other.
   static final Duration IDLE_MIN = Duration.ofMinutes(1);
@@ -37,6 +38,7 @@ public final class VectorMemory {
   private final AtomicLong unlinked = new AtomicLong();
   private final Map<SearchRun.Source, Counter> searches = new EnumMap<>(SearchRun.Source.class);
   private final Counter refusals;
+  private final HeapShare.Holder holder;
   private final ReentrantLock lock = new ReentrantLock();
 
   /// Guarded by `lock`.
@@ -44,10 +46,8 @@ public final class VectorMemory {
 
   /// @param uncachedMax a range with more entries than this is cached
   public record Limits(long bytesMax, int uncachedMax) {
-    private static final int HEAP_SHARE = 4;
-
-    public static Limits of(long heapBytes) {
-      return new Limits(heapBytes / HEAP_SHARE, SearchRun.SLICE_ENTRIES);
+    public static Limits of(long bytesMax) {
+      return new Limits(bytesMax, SearchRun.SLICE_ENTRIES);
     }
   }
 
@@ -56,6 +56,7 @@ public final class VectorMemory {
     this.environment = environment;
     this.pace = scheduler.newPace(Work.VECTOR_INDEX, Pace.Limit.whileBusy(WORK_PER_SECOND));
     this.limits = limits;
+    this.holder = environment.memory().heap().vectors().track(bytes::get);
     this.probes = telemetry.probes();
     for (SearchRun.Source source : SearchRun.Source.values()) {
       searches.put(
@@ -71,6 +72,11 @@ public final class VectorMemory {
     telemetry.gauge("vector.cache.bytes", "Heap memory used by cached vectors.", bytes::get);
     telemetry.gauge(
         "vector.cache.unlinked", "Cached vectors that are waiting to join a graph.", unlinked::get);
+  }
+
+  @Override
+  public void close() {
+    holder.close();
   }
 
   Environment environment() {
@@ -131,7 +137,7 @@ public final class VectorMemory {
   ///
   /// @param fraction the part of the limit that may be in use
   boolean makeRoom(double fraction) {
-    while (bytes.get() > fraction * limits.bytesMax) {
+    while (environment.memory().heap().vectors().reservedBytes() > fraction * limits.bytesMax) {
       @Nullable CachedRange oldest = leastRecentlyUsed();
       if (oldest == null || !oldest.isIdle()) {
         return false;

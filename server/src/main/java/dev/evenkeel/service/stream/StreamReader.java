@@ -2,8 +2,6 @@ package dev.evenkeel.service.stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
@@ -18,15 +16,18 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.memory.HeapCache;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -40,7 +41,8 @@ public final class StreamReader {
   /// Size limit for one read, counting both images of each record. The first record may exceed it.
   public static final long BYTES_MAX = 1024 * 1024;
 
-  private static final int CACHED_SHARDS_MAX = 10_000;
+  private static final int SURVEY_RECORDS = 256;
+  private static final long SURVEY_BYTES = 64 << 10;
   private static final int SEARCH_RECORDS = 8;
   private static final int SEARCH_FIRST_STEP = 1024;
   private static final int SEARCH_STEP_GROWTH = 16;
@@ -51,9 +53,23 @@ public final class StreamReader {
   private final Clock clock;
   private final Duration retention;
 
-  /// The position of the last record of closed shards, by stream ARN and shard ID.
-  private final Cache<String, ChangePosition> lastRecords =
-      Caffeine.newBuilder().maximumSize(CACHED_SHARDS_MAX).executor(Runnable::run).build();
+  private final HeapCache cache;
+
+  /// The key of the last record's position in a closed shard.
+  ///
+  /// @param table the table's UUID, because the databases of a process can have equal ARNs
+  private record LastRecord(String table, String stream, long group, long end)
+      implements HeapCache.Key<ChangePosition> {
+    static LastRecord of(TableStream stream, ShardSpan shard) {
+      return new LastRecord(
+          stream.table().identity().uuid(), stream.settings().label(), shard.group(), shard.end());
+    }
+
+    @Override
+    public long heapBytes(ChangePosition position) {
+      return 2L * (table.length() + stream.length());
+    }
+  }
 
   /// @param clock the cluster's, because any process may receive an iterator that another has
   ///   issued
@@ -62,7 +78,9 @@ public final class StreamReader {
       DeletedTables deleted,
       RequestRouter router,
       Clock clock,
-      Duration retention) {
+      Duration retention,
+      HeapCache cache) {
+    this.cache = cache;
     this.catalogue = catalogue;
     this.deleted = deleted;
     this.router = router;
@@ -237,7 +255,7 @@ public final class StreamReader {
       for (ShardSpan shard : ShardSpan.all(stream, partition.getValue(), page)) {
         if ((after == null || shard.id().compareTo(after) > 0)
             && (parent == null || parent.equals(shard.parent()))) {
-          found.put(shard.id(), () -> describe(stream, shard, shard.horizon(page)));
+          found.put(shard.id(), () -> describe(stream, shard, page));
         }
         if (found.size() > shardsMax) {
           found.pollLastEntry();
@@ -247,24 +265,45 @@ public final class StreamReader {
     return found.values().stream().map(Supplier::get).toList();
   }
 
-  private Shard describe(TableStream stream, ShardSpan shard, ChangePosition horizon) {
+  private Shard describe(TableStream stream, ShardSpan shard, ChangesPage advertised) {
+    ChangePosition horizon = shard.horizon(advertised);
     if (!shard.isClosed()) {
       return new Shard(shard.id(), shard.parent(), shard.numberBefore(horizon.next()), null);
     }
     ChangePosition end = new ChangePosition(shard.end(), 0);
-    String key = stream.arn() + shard.id();
-    @Nullable ChangePosition last = lastRecords.getIfPresent(key);
-    if (last == null) {
-      last =
-          lastMatch(
-              shard.group(), horizon, shard.end(), record -> shard.contains(record.position()));
-      lastRecords.put(key, last);
-    }
+    ChangePosition last =
+        cache.get(LastRecord.of(stream, shard), _ -> findLast(stream, shard, horizon));
     return new Shard(
         shard.id(),
         shard.parent(),
         shard.numberBefore(horizon.next().min(end)),
         last.compareTo(horizon) > 0 ? shard.numberAt(last) : shard.numberBefore(end));
+  }
+
+  /// Finds the last record of a closed shard, or returns `horizon` if it has none.
+  ///
+  /// Every page lists all shards of its partition, so a search for each of many short shards would
+  /// take quadratic time. One page usually spans many such shards, and settles them all.
+  private ChangePosition findLast(TableStream stream, ShardSpan shard, ChangePosition horizon) {
+    ChangesPage page = page(shard.group(), horizon, SURVEY_RECORDS, SURVEY_BYTES);
+    NavigableSet<ChangePosition> seen = new TreeSet<>();
+    page.records().forEach(record -> seen.add(record.position()));
+    for (ShardSpan later : ShardSpan.all(stream, shard.group(), page)) {
+      if (later.start() > shard.start()
+          && seen.ceiling(new ChangePosition(later.end(), 0)) != null) {
+        cache.put(LastRecord.of(stream, later), lastBefore(later, seen, later.horizon(page)));
+      }
+    }
+    ChangePosition found = lastBefore(shard, seen, horizon);
+    return seen.isEmpty() || !seen.last().equals(found)
+        ? found
+        : lastMatch(shard.group(), found, shard.end(), record -> shard.contains(record.position()));
+  }
+
+  private static ChangePosition lastBefore(
+      ShardSpan shard, NavigableSet<ChangePosition> seen, ChangePosition horizon) {
+    @Nullable ChangePosition last = seen.lower(new ChangePosition(shard.end(), 0));
+    return last == null ? horizon : last.max(horizon);
   }
 
   /// Finds the last matching record after a position by binary search over the slots. Returns

@@ -27,6 +27,7 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class Ledger {
   private final PartitionClient partitions;
   private final RequestRouter router;
   private final Clock clock;
-  private final Expressions expressions = new Expressions();
+  private final Expressions expressions;
 
   /// Creates a client of the ledger.
   ///
@@ -64,11 +65,12 @@ final class Ledger {
       Supplier<Partitioning> partitioning,
       PartitionClient partitions,
       RequestRouter router,
-      Clock clock) {
+      Environment environment) {
     this.partitioning = partitioning;
     this.partitions = partitions;
     this.router = router;
-    this.clock = clock;
+    this.clock = environment.clock();
+    this.expressions = new Expressions(environment.memory().heap().cache());
   }
 
   static TableSchema schema(Partitioning ledger) {

@@ -37,7 +37,7 @@ public final class TransactionService {
       Supplier<Partitioning> ledger,
       LongPredicate exists) {
     PartitionClient partitions = new PartitionClient(router);
-    Ledger entries = new Ledger(ledger, partitions, router, environment.clock());
+    Ledger entries = new Ledger(ledger, partitions, router, environment);
     AsyncCleanup cleanup = new AsyncCleanup(environment.tasks(), partitions, entries);
     TransactionResolver resolver =
         new TransactionResolver(partitions, entries, cleanup, telemetry.probes(), exists);

@@ -38,7 +38,7 @@ final class BulkReader implements ItemFormats.Sink {
   private final Transfer.Import spec;
   private final Table table;
   private final ArchivedItems.Receiver<BulkRecord.Round> receiver;
-  private final Expressions expressions = new Expressions();
+  private final Expressions expressions;
   private final BulkProgress checkpoint;
 
   /// The records after the checkpoint that an earlier attempt has reported.
@@ -60,6 +60,7 @@ final class BulkReader implements ItemFormats.Sink {
       TransferState state,
       ArchivedItems.Receiver<BulkRecord.Round> receiver) {
     this.share = share;
+    this.expressions = new Expressions(share.archive().environment().memory().heap().cache());
     this.spec = ((Transfer.BulkPut) share.transfer().spec()).input();
     this.table = table;
     this.receiver = receiver;

@@ -58,13 +58,19 @@ public final class SavedTables {
       @Nullable DestinationSetup destination) {}
 
   private final List<Table> tables = new ArrayList<>();
+  private final long freeBytes;
   private long bytes;
 
-  private SavedTables() {}
+  private SavedTables(long freeBytes) {
+    this.freeBytes = freeBytes;
+  }
 
   /// Blocks. Writes that arrive meanwhile may be missing.
-  public static SavedTables take(Server server) throws ClientException, InterruptedException {
-    SavedTables saved = new SavedTables();
+  ///
+  /// @param freeBytes the heap that the copy may take
+  public static SavedTables take(Server server, long freeBytes)
+      throws ClientException, InterruptedException {
+    SavedTables saved = new SavedTables(freeBytes);
     List<AttributeValue> triggers =
         list(
             server,
@@ -167,6 +173,10 @@ public final class SavedTables {
         throw new ClientException(
             "ValidationException", "the items have more than " + (BYTES_MAX >> 20) + " MB");
       }
+      if (bytes > freeBytes) {
+        throw new ClientException(
+            "ValidationException", "there is no memory for a copy of the items; raise --memory");
+      }
       @Nullable AttributeValue last = page.get("LastEvaluatedKey");
       if (last == null) {
         return batches;
@@ -195,6 +205,11 @@ public final class SavedTables {
       }
       request.put(start, new AttributeValue.S(text(page.get(last))));
     }
+  }
+
+  /// Returns the size of the items.
+  public long bytes() {
+    return bytes;
   }
 
   /// Fills a server that has no tables. Blocks.

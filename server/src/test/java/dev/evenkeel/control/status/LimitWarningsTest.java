@@ -10,12 +10,13 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LimitWarningsTest {
   private final Catalogue catalogue = Catalogue.open(new InMemorySystemTable());
-  private final LimitWarnings warnings = new LimitWarnings(catalogue, () -> 5);
+  private final LimitWarnings warnings = new LimitWarnings(catalogue, () -> 5, List::of);
 
   @Test
   void tableQuotaIsReportedFromEightyPercent() {

@@ -20,6 +20,7 @@ import dev.evenkeel.frontend.api.stream.StreamOperations;
 import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.memory.HeapCache;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
@@ -57,13 +58,14 @@ final class InputsTest {
             router,
             new TableAdmission(
                 new RouterBuckets(),
-                tables.environment.clock(),
+                tables.environment,
                 () -> false,
                 () -> new NodeLimits(() -> 0, () -> 0),
                 new Telemetry()),
             (table, index) -> null,
             tables.version,
-            Imitation.NONE);
+            Imitation.NONE,
+            HeapCache.NONE);
     operations.addAll(
         ItemOperations.of(items, transactions.coordinator(), tables.environment.tasks()));
     operations.addAll(
@@ -75,7 +77,8 @@ final class InputsTest {
                 new DeletedTables(tables.items),
                 router,
                 tables.environment.clock(),
-                TableStreams.RETENTION),
+                TableStreams.RETENTION,
+                HeapCache.NONE),
             new Arns("local"),
             tables.environment.tasks(),
             Imitation.NONE));

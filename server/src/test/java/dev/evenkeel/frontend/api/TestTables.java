@@ -19,6 +19,7 @@ import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.environment.ManualEnvironment;
+import dev.evenkeel.platform.memory.HeapCache;
 import dev.evenkeel.platform.memory.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,7 +45,8 @@ public final class TestTables {
           new Arns("local"),
           environment.clock(),
           new AuditLog(environment, null),
-          Optional::empty);
+          Optional::empty,
+          HeapCache.NONE);
 
   private final TableStatistics statistics =
       new TableStatistics() {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.platform.memory.Heap;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,8 +149,7 @@ class DiskTest {
 
   @Nested
   class InMemory extends Contract {
-    private final AtomicLong others = new AtomicLong();
-    private final MemoryDisk disk = new MemoryDisk(1 << 20, others::get);
+    private final MemoryDisk disk = new MemoryDisk(1 << 20);
 
     @Override
     Disk disk() {
@@ -158,9 +157,23 @@ class DiskTest {
     }
 
     @Test
-    void otherMemoryUseReducesFreeSpace() {
-      others.set(1 << 19);
-      assertThat(disk.freeBytes()).isEqualTo(1 << 19);
+    void databasesOnOneHeapShareItsSpace() {
+      Heap heap = Heap.of(100L << 20, () -> 0);
+      MemoryDisk first = MemoryDisk.onHeap(heap, () -> 40L << 20);
+      MemoryDisk second = MemoryDisk.onHeap(heap, () -> 15L << 20);
+      assertThat(second.freeBytes()).isEqualTo(5L << 20);
+
+      first.close();
+      assertThat(second.freeBytes()).isEqualTo(45L << 20);
+    }
+
+    @Test
+    void aNewDatabaseCanStartBesideAFullOne() {
+      Heap heap = Heap.of(100L << 20, () -> 0);
+      MemoryDisk full = MemoryDisk.onHeap(heap, () -> 60L << 20);
+
+      assertThat(full.freeBytes()).isZero();
+      assertThat(MemoryDisk.onHeap(heap, () -> 0).freeBytes()).isPositive();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.cluster.message.ChangesPage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.InMemorySystemTable;
@@ -21,6 +22,7 @@ import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.memory.HeapCache;
 import dev.evenkeel.replication.replica.OnePartition;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import java.io.IOException;
@@ -28,6 +30,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +87,8 @@ final class StreamReaderTest {
             new DeletedTables(items),
             new RequestRouter(partition.environment(), replicas),
             clock,
-            TableStreams.RETENTION);
+            TableStreams.RETENTION,
+            new HeapCache(1 << 20, () -> 0));
     retention = new StreamRetention(clock, RetentionLimits.DEFAULT);
     stream = reader.streams("tab", null).getFirst();
   }
@@ -140,6 +144,39 @@ final class StreamReaderTest {
     assertRejected(
         ApiException.Kind.EXPIRED_ITERATOR,
         () -> reader.records(iterator, 10, StreamReader.BYTES_MAX));
+  }
+
+  @Test
+  void everyOneOfManyShardsEndsWithItsLastRecord() {
+    List<String> expected = new ArrayList<>();
+    for (int shard = 0; shard < 40; shard++) {
+      // Some shards are empty, and one is longer than a page.
+      for (int i = 0; i < (shard == 20 ? 600 : shard % 4); i++) {
+        partition.put("key" + i, "value" + shard);
+      }
+      ChangesPage page = reader.advertised(GROUP);
+      ShardSpan open = ShardSpan.all(stream, GROUP, page).getLast();
+      List<ChangeRecord> records =
+          reader
+              .records(
+                  reader
+                      .iterator(stream, open.id(), StreamReader.Start.TRIM_HORIZON, null, 0)
+                      .encode(),
+                  1_000,
+                  StreamReader.BYTES_MAX)
+              .records();
+      partition.change(
+          stream.closing(GROUP, Objects.requireNonNull(stream.span(page)).lastShard()));
+      long end = ShardSpan.all(stream, GROUP, reader.advertised(GROUP)).get(shard).end();
+      expected.add(
+          records.isEmpty()
+              ? open.numberBefore(new ChangePosition(end, 0))
+              : open.numberAt(records.getLast().position()));
+    }
+
+    assertThat(reader.shards(stream, null, null, 40))
+        .map(StreamReader.Shard::last)
+        .isEqualTo(expected);
   }
 
   @Test

@@ -96,7 +96,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
   final RequestRouter router = new RequestRouter(environment, this);
   private final RouteMap routes = new RouteMap();
   final PartitionClient partitions = new PartitionClient(router);
-  final Ledger ledger = new Ledger(() -> WHOLE_LEDGER, partitions, router, environment.clock());
+  final Ledger ledger = new Ledger(() -> WHOLE_LEDGER, partitions, router, environment);
   final AsyncCleanup cleanup = new AsyncCleanup(environment.tasks(), partitions, ledger);
   private final Probes probes = new Telemetry().probes();
   final TransactionResolver resolver =

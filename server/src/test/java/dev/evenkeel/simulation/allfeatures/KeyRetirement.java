@@ -69,7 +69,7 @@ final class KeyRetirement {
   /// Other timelines and kept files may still need the key, but the cluster's own history must not.
   private void retire(EncryptionKey old, boolean isLast) {
     String timeline = "regions/" + Calls.member(calls.ok("DescribeArchive", "{}"), "timeline");
-    try (RealEnvironment command = RealEnvironment.inMemory(0, () -> 0, _ -> {})) {
+    try (RealEnvironment command = RealEnvironment.inMemory(0, _ -> {})) {
       KeyCensus census = new KeyCensus(cluster.bucket.store().direct(), command.tasks());
       Set<String> places = census.count().getOrDefault(old.id(), new TreeMap<>()).keySet();
       try {

@@ -21,6 +21,7 @@ public enum Procedure {
   CHANGE_INDEX(Cluster::changeIndex),
   CHANGE_ACCESS(cluster -> cluster.resources.change()),
   CHANGE_CAPACITY(cluster -> new CapacityChanges(cluster).run()),
+  CREATE_OVERSIZED_TABLE(OversizedTable::run),
   ROLL_OUT(cluster -> new NodeChanges(cluster).rollOut()),
   ROTATE_SECRET(cluster -> new SecretRotation(cluster).run()),
   ROLLING_RESTART(cluster -> new NodeChanges(cluster).restartAll()),

@@ -42,7 +42,8 @@ class AdmissionServersTest {
                     false,
                     about.spareBytes(),
                     about.delays(),
-                    about.leaderRank()))
+                    about.leaderRank(),
+                    about.heapBytes()))
             : message);
     region.sleep(Calls.SECOND);
     return Objects.requireNonNull(List.copyOf(region.region.nodes()).getLast().storage()).peers();

@@ -122,6 +122,7 @@ final class StandIn implements Receiver<NodeMessage> {
                 false,
                 1,
                 List.of(),
+                0,
                 0));
     messenger.connected().forEach(peer -> messenger.send(peer, heartbeat));
     long due = Math.ceilDiv(replicas, ROUTE_ROUND.dividedBy(Options.DEFAULT.heartbeat()));

@@ -7,7 +7,7 @@ import static dev.evenkeel.simulation.trigger.TriggeredTable.letters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.environment.FunctionTransport;
-import dev.evenkeel.platform.memory.MemoryPool;
+import dev.evenkeel.platform.memory.FairPool;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedClock;
@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -255,23 +256,24 @@ class DeliveryTest {
   }
 
   @Test
-  void aShardThatCannotBeReadRaisesTheAlarm() {
+  void aRecordThatWaitsForMemoryRaisesTheAlarm() {
     table.map("audit", "LATEST", "");
-    List<MemoryPool.Reservation> held = new ArrayList<>();
+    List<Runnable> releases = new ArrayList<>();
     for (ZonedNode node : table.region.nodes()) {
-      MemoryPool pool = node.machine().memory().triggers();
-      for (long bytes = pool.capacity(); bytes > MemoryPool.FREE_BYTES; ) {
-        held.add(pool.openEssential());
-        bytes = held.getLast().tryAdd(bytes) ? bytes : bytes / 2;
-      }
+      FairPool pool = node.machine().memory().heap().triggers();
+      FairPool.Account other = pool.open();
+      releases.add(other.request(2 * pool.capacity(), () -> {})::close);
+      other.take(pool.capacity());
+      // So many accounts leave the trigger a part that is smaller than the record.
+      IntStream.range(0, 1_000).forEach(_ -> pool.open());
     }
-    String large = "x".repeat(MemoryPool.FREE_BYTES);
+    String large = "x".repeat(64 << 10);
     table.put("a", large);
-    table.awaitStatus("cannot read");
+    table.expectBatches();
     table.region.clockError(Duration.ofMinutes(6).toNanos() / 1_000);
     table.calls.until("ListAlarms", "{}", alarms -> alarms.body().contains("TriggerStalled"));
 
-    held.forEach(MemoryPool.Reservation::close);
+    releases.forEach(Runnable::run);
     table.expectBatches(large);
     table.awaitStatus("\"lagMillis\":0");
   }

@@ -251,9 +251,10 @@ class KinesisDestinationTest {
       write(10);
       calls.sleep(SECOND);
     }
+    region.clockError(TimeUnit.HOURS.toMicros(23));
+    awaitAlarm("the Kinesis destination of table orders lags");
     region.clockError(TimeUnit.HOURS.toMicros(25));
     calls.sleep(60 * SECOND);
-    awaitAlarm("the Kinesis destination of table orders lags");
     kinesis.isDown = false;
 
     awaitText("they expired before their delivery");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 @ExtendWith(Silence.class)
 class VectorSearchTest {
-  private static final VectorMemory.Limits AMPLE = VectorMemory.Limits.of(1L << 30);
+  private static final VectorMemory.Limits AMPLE = VectorMemory.Limits.of(256L << 20);
 
   private static VectorTable filled(String function, int items) {
     VectorTable table = new VectorTable(function, "", AMPLE);

@@ -22,7 +22,10 @@ final class HotKeys {
   /// tracked keys.
   private static final int UNTRACKED_SAMPLE_INTERVAL = 32;
 
-  static final long HALF_LIFE_NANOS = 60_000_000_000L;
+  /// The objects for one key, without its content.
+  private static final int KEY_BYTES = 160;
+
+  private static final long HALF_LIFE_NANOS = 60_000_000_000L;
 
   /// See [KeyUsage].
   private record Usage(AttributeValue key, long requests, long throttled) {
@@ -47,14 +50,18 @@ final class HotKeys {
     decayedAt = now;
   }
 
-  void count(AttributeValue key, long requests, long throttled, long now) {
+  /// Returns whether keys may have come or gone, which is so at least once per minute of use.
+  boolean count(AttributeValue key, long requests, long throttled, long now) {
+    boolean isChanged = false;
     if (lock.tryLock()) {
       try {
+        isChanged = now - decayedAt >= HALF_LIFE_NANOS;
         decay(now);
         Usage known = usageByKey.get(key);
         if (known != null || usageByKey.size() < TRACKED_MAX) {
           Usage before = known == null ? new Usage(key, 0, 0) : known;
           usageByKey.put(key, before.plus(requests, throttled));
+          isChanged |= known == null;
         } else if (++untrackedRequests % UNTRACKED_SAMPLE_INTERVAL == 0) {
           // The new key may have been as frequent as the evicted one, so it inherits that count.
           Usage evicted = usageByKey.remove(leastUsedKey());
@@ -63,11 +70,13 @@ final class HotKeys {
               key,
               before.plus(
                   UNTRACKED_SAMPLE_INTERVAL * requests, UNTRACKED_SAMPLE_INTERVAL * throttled));
+          isChanged = true;
         }
       } finally {
         lock.unlock();
       }
     }
+    return isChanged;
   }
 
   private AttributeValue leastUsedKey() {
@@ -101,12 +110,12 @@ final class HotKeys {
     }
   }
 
-  /// Whether all counts have decayed to zero.
-  boolean isEmpty(long now) {
+  long heapBytes() {
     lock.lock();
     try {
-      decay(now);
-      return usageByKey.isEmpty();
+      return usageByKey.keySet().stream()
+          .mapToLong(key -> KEY_BYTES + 2L * text(key).length())
+          .sum();
     } finally {
       lock.unlock();
     }

@@ -3,9 +3,8 @@ package dev.evenkeel.frontend.api.capacity;
 import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.memory.HeapCache;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// The [HotKeys] of every table that this process has recently served. Thread-safe.
@@ -17,15 +16,23 @@ public final class HotTables {
 
   private final Clock clock;
 
-  /// Keyed by table ID.
-  private final Map<Long, HotKeys> tables = new ConcurrentHashMap<>();
+  private final HeapCache cache;
+
+  /// Keeps this database's entries apart from those of others in the process.
+  private final Object database = new Object();
 
   private long randomState = MULTIPLIER;
-  private volatile long sweptAt;
 
-  HotTables(Clock clock) {
+  private record Key(Object database, long table) implements HeapCache.Key<HotKeys> {
+    @Override
+    public long heapBytes(HotKeys keys) {
+      return keys.heapBytes();
+    }
+  }
+
+  HotTables(Clock clock, HeapCache cache) {
     this.clock = clock;
-    this.sweptAt = clock.monotonicNanos();
+    this.cache = cache;
   }
 
   /// Records a completed request on a partition key. Throttled requests are always counted; others
@@ -33,10 +40,11 @@ public final class HotTables {
   public void recordRequest(long table, AttributeValue partitionKey, boolean isThrottled) {
     if (isThrottled || isSampled()) {
       long now = clock.monotonicNanos();
-      sweep(now);
-      tables
-          .computeIfAbsent(table, _ -> new HotKeys(now))
-          .count(partitionKey, isThrottled ? 1 : SAMPLE_INTERVAL, isThrottled ? 1 : 0, now);
+      Key key = new Key(database, table);
+      HotKeys keys = cache.get(key, _ -> new HotKeys(now));
+      if (keys.count(partitionKey, isThrottled ? 1 : SAMPLE_INTERVAL, isThrottled ? 1 : 0, now)) {
+        cache.put(key, keys);
+      }
     }
   }
 
@@ -48,21 +56,9 @@ public final class HotTables {
     return (next >>> Integer.SIZE) % SAMPLE_INTERVAL == 0;
   }
 
-  /// Frees the entries of idle and deleted tables.
-  private void sweep(long now) {
-    if (now - sweptAt >= HotKeys.HALF_LIFE_NANOS) {
-      sweptAt = now;
-      tables.values().removeIf(keys -> keys.isEmpty(now));
-    }
-  }
-
   /// Returns the usage of a table's tracked keys, in no particular order.
   public List<KeyUsage> of(long table) {
-    @Nullable HotKeys keys = tables.get(table);
+    @Nullable HotKeys keys = cache.get(new Key(database, table));
     return keys == null ? List.of() : keys.all(clock.monotonicNanos());
-  }
-
-  int size() {
-    return tables.size();
   }
 }

@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.monitoring.ActivityCounters;
 import dev.evenkeel.data.monitoring.Measure;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.Map;
@@ -46,16 +47,16 @@ public final class TableAdmission {
   /// @param node the limits of the node that receives the requests
   public TableAdmission(
       RouterBuckets buckets,
-      Clock clock,
+      Environment environment,
       BooleanSupplier enforces,
       Supplier<NodeLimits> node,
       Telemetry telemetry) {
     this.node = node;
     this.buckets = buckets;
-    this.clock = clock;
+    this.clock = environment.clock();
     this.enforces = enforces;
     this.metrics = new CapacityMetrics(telemetry);
-    this.hot = new HotTables(clock);
+    this.hot = new HotTables(clock, environment.memory().heap().cache());
     this.meters = new RequestMeters();
     this.activity = new ActivityCounters();
     this.isThrottled = new ThrottleTag()::throttles;

@@ -17,6 +17,7 @@ import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.platform.memory.HeapCache;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.service.transaction.Coordinator;
@@ -41,7 +42,8 @@ public final class ItemService {
       TableAdmission admission,
       IndexWait indexWait,
       ClusterVersion version,
-      Imitation imitation) {
+      Imitation imitation,
+      HeapCache cache) {
     this.imitation = imitation;
     this.version = version;
     this.catalogue = catalogue;
@@ -49,7 +51,7 @@ public final class ItemService {
     this.router = new AdmittedRouter(router, catalogue, admission, Interference.NONE);
     this.interference = Interference.NONE;
     this.indexWait = indexWait;
-    this.expressions = new Expressions();
+    this.expressions = new Expressions(cache);
   }
 
   private ItemService(ItemService other, Interference interference) {

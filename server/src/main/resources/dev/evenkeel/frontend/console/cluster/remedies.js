@@ -15,6 +15,7 @@ export const REMEDIES = {
   UnderReplicated: 'Do not stop another node. Restart the unreachable node, or add a node to its zone.',
   DiskFull: "Free space on the node's disk, or enlarge it. The node resumes automatically.",
   DiskSpaceLow: 'Enlarge the disk, or add a node to the zone.',
+  HeapNearlyFull: 'Restart the process with a larger --memory.',
   ClockSkew: 'Repair the time synchronization.',
   CertificateExpiring: 'Replace the certificate files. The process reloads them.',
   TaskFailing: "Resolve the task's last error, which the process has also logged.",

@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.platform.environment.ManualEnvironment;
+import dev.evenkeel.platform.memory.HeapCache;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HotTablesTest {
   private final ManualEnvironment environment = new ManualEnvironment();
-  private final HotTables hot = new HotTables(environment.clock());
+  private final HeapCache cache = new HeapCache(1 << 20, environment.clock()::monotonicNanos);
+  private final HotTables hot = new HotTables(environment.clock(), cache);
 
   @Test
   void samplesRoundRobinKeysEvenly() {
@@ -38,12 +40,21 @@ class HotTablesTest {
 
   @Test
   void evictsIdleTables() {
-    long hit = environment.wallMillis;
     hot.recordRequest(1, new S("a"), true);
-    environment.wallMillis = hit + Duration.ofMinutes(2).toMillis();
+    assertThat(cache.reservedBytes()).isPositive();
 
-    hot.recordRequest(2, new S("a"), true);
+    long hit = environment.wallMillis;
+    environment.wallMillis = hit + Duration.ofMinutes(20).toMillis();
 
-    assertThat(hot.size()).isOne();
+    assertThat(cache.reservedBytes()).isZero();
+  }
+
+  @Test
+  void countsTheSizeOfItsKeys() {
+    for (int i = 0; i < 100; i++) {
+      hot.recordRequest(1, new S(i + "x".repeat(2_000)), true);
+    }
+
+    assertThat(cache.reservedBytes()).isGreaterThan(200_000);
   }
 }

@@ -70,13 +70,14 @@ public final class AuthorizationCost {
                 new RequestRouter(environment, new NoReplicas(new RouteMap())),
                 new TableAdmission(
                     new RouterBuckets(),
-                    environment.clock(),
+                    environment,
                     () -> false,
                     () -> new NodeLimits(() -> 0, () -> 0),
                     new Telemetry()),
                 (_, _) -> null,
                 new ClusterVersion(new InMemorySystemTable()),
-                Imitation.NONE));
+                Imitation.NONE,
+                environment.memory().heap().cache()));
   }
 
   public static void main(String[] args) throws Exception {
