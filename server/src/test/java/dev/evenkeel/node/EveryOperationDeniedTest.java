@@ -1,20 +1,12 @@
 package dev.evenkeel.node;
 
-import static dev.evenkeel.node.AccessClient.IAM;
 import static dev.evenkeel.node.AccessClient.TABLE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.engine.storage.MemoryItemStore;
-import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.frontend.api.MeteredDispatcher;
-import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.policy.Actions;
 import dev.evenkeel.frontend.policy.BuiltInPolicy;
 import dev.evenkeel.kit.Await;
-import dev.evenkeel.platform.runtime.RealEnvironment;
-import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,101 +42,15 @@ class EveryOperationDeniedTest {
         "{'Item':{'p':{'S':'a'},'n':{'N':'alice-smith'}}}".replace('\'', '"'));
     node = new KeyedNode(directory, "buckets=bucket=file:" + bucket);
     root = node.root();
-    try (RealEnvironment environment = RealEnvironment.inMemory(64 << 20, _ -> {});
-        Database database =
-            DatabaseBuilder.open(
-                environment,
-                MemoryItemStore.create(),
-                new DatabaseBuilder(
-                    "local",
-                    () -> "",
-                    new Telemetry(),
-                    LogOptions.DEFAULT.inMemory(),
-                    StorageOptions.DEFAULT))) {
-      targets = ((Operations) ((MeteredDispatcher) database.dispatcher()).operations()).targets();
-      identityActions = List.copyOf(database.iam().dispatcher().actions());
-    }
+    SampleRequests all = SampleRequests.ofServer();
+    targets = all.targets();
+    identityActions = all.identityActions();
   }
 
   @AfterAll
   static void stop() {
     node.close();
   }
-
-  /// Has a valid value for most required members. Operations ignore the members of others.
-  private static final String REQUEST =
-      """
-      'TableName':'things','Key':{'p':{'S':'a'}},'Item':{'p':{'S':'a'}},'ResourceArn':'$T','Policy':'{}',
-      'TagKeys':['k'],'BackupName':'backup','BackupArn':'$T/backup/01700000000000-00000000',
-      'TargetTableName':'copy','SourceTableName':'things','StreamArn':'$T/stream/2026-01-01T00:00:00.000',
-      'ShardId':'shardId-00000000000000000000-00000000','ShardIteratorType':'LATEST','ShardIterator':'$T/stream/x|y|z',
-      'ExportArn':'$T/export/1','ImportArn':'$T/import/1','GlobalTableName':'things',
-      'BulkOperationArn':'arn:aws:dynamodb:local:000000000000:bulk-operation/1',
-      'InputS3Configuration':{'S3Bucket':'bucket','InputFormat':'ION'},'OutputS3Configuration':{'OutputType':['ERROR']},
-      'Statement':'SELECT * FROM things','Statements':[{'Statement':'SELECT * FROM things'}],
-      'TransactStatements':[{'Statement':'SELECT * FROM things'}],'ContributorInsightsAction':'ENABLE',
-      'TimeToLiveSpecification':{'Enabled':true,'AttributeName':'t'},
-      'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true},
-      'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
-      'ServiceNamespace':'dynamodb','ResourceId':'table/things','ScalableDimension':'dynamodb:table:ReadCapacityUnits',
-      'PolicyName':'name','ScheduledActionName':'name','ResourceARN':'arn:aws:application-autoscaling:local:000000000000:scalable-target/1',
-      'Node':1,'Partition':'1','To':2,'Principal':'user/nobody','Action':'dynamodb:GetItem','Issuer':'issuer',
-      'Url':'https://peer','Token':'token','Region':'other','Regions':['other'],'TableArn':'$T','S3Bucket':'bucket',
-      'S3BucketSource':{'S3Bucket':'bucket'},'InputFormat':'CSV','TableCreationParameters':{'TableName':'things',
-        'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]},
-      'KeyId':'alias/aws/dynamodb','Alarm':'DiskFull','Level':'info','Seconds':1,'Id':'id','Kind':'error','Observations':[],
-      'FunctionName':'audit','EventSourceArn':'$T/stream/2026-01-01T00:00:00.000','StartingPosition':'LATEST',
-      'Name':'nightly','Cron':'rate(1 day)','KeepSeconds':60,'Paused':true,'Source':'prod','Code':'code','Pace':'normal','Value':'1',
-      'UUID':'00000000-0000-0000-0000-000000000000','SweepId':1,
-      'Resource':'arn:aws:lambda:local:000000000000:event-source-mapping:00000000-0000-0000-0000-000000000000'
-      """
-          .replace("$T", TABLE + "things");
-
-  private static final Map<String, String> SPECIAL =
-      Map.ofEntries(
-          Map.entry(
-              "DynamoDB_20120810.BatchGetItem",
-              "'RequestItems':{'things':{'Keys':[{'p':{'S':'a'}}]}}"),
-          Map.entry(
-              "DynamoDB_20120810.BatchWriteItem",
-              "'RequestItems':{'things':[{'DeleteRequest':{'Key':{'p':{'S':'a'}}}}]}"),
-          Map.entry(
-              "DynamoDB_20120810.TransactGetItems",
-              "'TransactItems':[{'Get':{'TableName':'things','Key':{'p':{'S':'a'}}}}]"),
-          Map.entry(
-              "DynamoDB_20120810.TransactWriteItems",
-              "'TransactItems':[{'Delete':{'TableName':'things','Key':{'p':{'S':'a'}}}}]"),
-          Map.entry("DynamoDB_20120810.TagResource", REQUEST + ",'Tags':[{'Key':'k','Value':'v'}]"),
-          Map.entry("AnyScaleFrontendService.TagResource", REQUEST + ",'Tags':{'k':'v'}"),
-          Map.entry("EvenkeelAdmin_1.MovePartition", REQUEST + ",'From':1"),
-          Map.entry("EvenkeelAdmin_1.RepairPartition", REQUEST + ",'From':'archive'"),
-          Map.entry("EvenkeelAdmin_1.RepairReplicas", REQUEST + ",'From':'other'"),
-          Map.entry("EvenkeelAdmin_1.DescribeAvailability", ""),
-          Map.entry(
-              "DynamoDB_20120810.SearchVectors",
-              REQUEST + ",'IndexName':'near','TopK':1,'SearchVector':[{'N':'1'}]"),
-          Map.entry("AWSLambda_20150331.TagResource", REQUEST + ",'Tags':{'k':'v'}"));
-
-  private static final String[] PARAMETERS = {
-    "UserName",
-    "nobody",
-    "RoleName",
-    "role",
-    "PolicyName",
-    "policy",
-    "PolicyArn",
-    IAM + "policy/policy",
-    "PermissionsBoundary",
-    IAM + "policy/policy",
-    "Url",
-    "https://issuer.example",
-    "OpenIDConnectProviderArn",
-    IAM + "oidc-provider/issuer.example",
-    "RoleArn",
-    IAM + "role/role",
-    "RoleSessionName",
-    "session"
-  };
 
   @Test
   void deniesEveryOperationThatNeedsAPermission() throws Exception {
@@ -156,7 +62,7 @@ class EveryOperationDeniedTest {
       }
       for (String target : targets) {
         AccessClient.Result result =
-            nobody.call(target, "{" + SPECIAL.getOrDefault(target, REQUEST) + "}");
+            nobody.call(target, "{" + SampleRequests.members(target) + "}");
         outcomes.put(
             target + " " + hasTable,
             result.code().equals("AccessDeniedException") ? "denied" : result.code());
@@ -172,7 +78,8 @@ class EveryOperationDeniedTest {
         .hasSize(5)
         .allMatch(action -> action.matches(".*(Transact|Execute).*"));
     for (String action : identityActions) {
-      String code = nobody.iam(action.substring(action.indexOf(':') + 1), PARAMETERS).code();
+      String code =
+          nobody.iam(action.substring(action.indexOf(':') + 1), SampleRequests.parameters()).code();
       outcomes.put(action, code.equals("AccessDenied") ? "denied" : code);
     }
     assertThat(outcomes).hasSizeGreaterThan(250);
@@ -202,8 +109,7 @@ class EveryOperationDeniedTest {
     Map<String, String> responses = new TreeMap<>();
     for (String target : targets) {
       String body =
-          SPECIAL
-              .getOrDefault(target, REQUEST)
+          SampleRequests.members(target)
               .replace("FROM things", "FROM \\'things\\'")
               .replace("things", table)
               .replace("'Node':1", "'Node':9");
@@ -250,7 +156,7 @@ class EveryOperationDeniedTest {
     assertThat(identityActions)
         .filteredOn(action ->
             !caller
-                .iam(action.substring(action.indexOf(':') + 1), PARAMETERS)
+                .iam(action.substring(action.indexOf(':') + 1), SampleRequests.parameters())
                 .code()
                 .equals("AccessDenied"))
         .containsOnly("sts:GetCallerIdentity", "sts:AssumeRoleWithWebIdentity");
@@ -291,7 +197,7 @@ class EveryOperationDeniedTest {
         root.call(
                 "ImportTable",
                 "{"
-                    + REQUEST
+                    + SampleRequests.members("DynamoDB_20120810.ImportTable")
                         .replace("things", "imported")
                         .replace("CSV", "DYNAMODB_JSON")
                         .replace("Parameters':{", "Parameters':{'BillingMode':'PAY_PER_REQUEST',")
