@@ -58,7 +58,7 @@ final class HaproxyFile {
 
       # Do not rewrite the Host header, because request signatures cover it.
       frontend dynamodb
-        bind %1$s ssl crt tls/server.crt alpn http/1.1
+        bind {bind} ssl crt tls/server.crt alpn http/1.1
         # All servers can fail their checks at once, and still complete requests a moment later.
         use_backend evenkeel if { nbsrv(evenkeel) gt 0 }
         use_backend evenkeel-serving if { nbsrv(evenkeel-serving) gt 0 }
@@ -72,7 +72,7 @@ final class HaproxyFile {
         timeout check 3s
         default-server check inter 2s fastinter 500ms fall 2 rise 1
         default-server observe layer4 error-limit 1 on-error mark-down
-      %2$s
+      {servers}
       # Second choice: the servers that are neither starting nor stopping, even if they are slow
       # or have no quorum. The interval also limits the TLS handshake of a check.
       backend evenkeel-serving
@@ -81,11 +81,11 @@ final class HaproxyFile {
         timeout check 10s
         default-server check inter 10s fastinter 1s downinter 2s fall 2 rise 1
         default-server observe layer4 error-limit 1 on-error mark-down
-      %2$s
+      {servers}
       # Last choice: any server that accepts a connection.
       backend evenkeel-any
         balance roundrobin
-      %2$s\
+      {servers}\
       """;
 
   private HaproxyFile() {}
@@ -96,11 +96,10 @@ final class HaproxyFile {
         balancer.host().isLoopback()
             ? address(balancer)
             : usesIpv6 ? ":::" + balancer.port() + " v4v6" : ":" + balancer.port();
-    return String.format(
-        Locale.ROOT,
-        TEMPLATE,
-        bind,
-        servers.stream().map(server -> line(server) + "\n").collect(joining()));
+    return TEMPLATE
+        .replace("{bind}", bind)
+        .replace(
+            "{servers}", servers.stream().map(server -> line(server) + "\n").collect(joining()));
   }
 
   /// Adds servers at the end of each of Evenkeel's backends, and keeps the operator's changes.
@@ -136,8 +135,12 @@ final class HaproxyFile {
   /// HAProxy ignores a certificate's IP addresses, so an address matches the common name. HAProxy
   /// 2.6 also ignores `tcp-ut` in `default-server`.
   private static String line(Machine server) {
-    return "  server %s %s tcp-ut 7s verifyhost %s"
-        .formatted(server.name(), address(server), server.host().name());
+    return String.format(
+        Locale.ROOT,
+        "  server %s %s tcp-ut 7s verifyhost %s",
+        server.name(),
+        address(server),
+        server.host().name());
   }
 
   private static String address(Machine machine) {
