@@ -38,6 +38,7 @@ class SdkAvailabilityTest {
   /// How long the applications run before and after the faults of a scenario, and between stalls.
   private static final Duration CALM = Duration.ofSeconds(4);
 
+  private static final Duration WARM_UP_STEP = Duration.ofSeconds(7);
   private static final int KILLS = 3;
 
   /// Longer than an election, so that the other nodes take over.
@@ -65,6 +66,20 @@ class SdkAvailabilityTest {
     cluster.start();
     cluster.client(0).call("CreateTable", Table.named(SdkLoad.TABLE).json().getBytes(UTF_8));
     cluster.awaitActive(SdkLoad.TABLE);
+    warmUp();
+  }
+
+  /// The first calls of a new JVM are slow, so at the full rate each would open another TLS
+  /// connection. An application that has been running does not begin a fault with that backlog.
+  private void warmUp() throws Exception {
+    awaitHealthy();
+    for (int slower : List.of(10, 3, 1)) {
+      try (SdkLoad load =
+          SdkLoad.start(cluster.sdk(balancer.port()), PERIOD.multipliedBy(slower))) {
+        Await.sleep(WARM_UP_STEP);
+        System.out.println("warm-up: " + load.stop());
+      }
+    }
   }
 
   @AfterAll
