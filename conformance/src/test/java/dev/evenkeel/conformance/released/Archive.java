@@ -56,7 +56,7 @@ record Archive(Path file) {
   /// @return the data directory under `target`, or the parent directory if there are several
   Path unpack(Path target) throws IOException {
     try (InputStream packed = Files.newInputStream(file);
-        TarArchiveInputStream tar = new TarArchiveInputStream(new XZInputStream(packed))) {
+        TarArchiveInputStream tar = new TarArchiveInputStream(decompress(packed))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         Path path = entry.resolveIn(target);
         if (entry.isDirectory()) {
@@ -67,6 +67,12 @@ record Archive(Path file) {
       }
     }
     return target.resolve(form().name().toLowerCase(Locale.ROOT));
+  }
+
+  /// The checksum of the logs' zeros would take half the time of unpacking. Git already protects
+  /// these files, so it is not verified.
+  private static InputStream decompress(InputStream packed) throws IOException {
+    return new XZInputStream(packed, /* memoryLimit= */ -1, /* verifyCheck= */ false);
   }
 
   /// Writes a sparse file, because logs consist mostly of zeros.
