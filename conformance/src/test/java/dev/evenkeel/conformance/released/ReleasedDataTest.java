@@ -16,13 +16,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -188,16 +188,8 @@ final class ReleasedDataTest {
     String arn = String.valueOf(table(ddb).latestStreamArn());
     StreamDescription stream = streams.describeStream(r -> r.streamArn(arn)).streamDescription();
     assertThat(stream.streamStatus()).isEqualTo(StreamStatus.ENABLED);
-    List<String> latest = new ArrayList<>();
-    for (Shard shard : stream.shards()) {
-      latest.add(
-          streams
-              .getShardIterator(r ->
-                  r.streamArn(arn)
-                      .shardId(shard.shardId())
-                      .shardIteratorType(ShardIteratorType.LATEST))
-              .shardIterator());
-    }
+    Map<String, @Nullable String> iterators = new LinkedHashMap<>();
+    addNewShards(streams, arn, ShardIteratorType.LATEST, iterators);
 
     long past = Instant.now().getEpochSecond() - 100;
     Map<String, AttributeValue> key = item("customer", "c4", "order", 99);
@@ -208,7 +200,7 @@ final class ReleasedDataTest {
             .expressionAttributeNames(Map.of("#u", "until"))
             .expressionAttributeValues(item(":past", past)));
 
-    List<Record> records = read(streams, latest, 2);
+    List<Record> records = read(streams, arn, iterators, 2);
     assertThat(records)
         .extracting(Record::eventName)
         .containsExactly(OperationType.MODIFY, OperationType.REMOVE);
@@ -257,25 +249,49 @@ final class ReleasedDataTest {
     return ddb.queryPaginator(r -> request.accept(r.tableName(ORDERS))).items().stream().toList();
   }
 
-  /// Polls the shards in turn until `count` records have arrived.
+  /// Polls the shards in turn until `count` records have arrived. A released shard that has
+  /// outlived its `shard-lifetime` can roll over at any moment, so this also reads the shards that
+  /// appear.
+  ///
+  /// @param iterators by shard ID, with parents first; null at the end of a shard
   private static List<Record> read(
-      DynamoDbStreamsClient streams, List<String> iterators, int count) {
+      DynamoDbStreamsClient streams,
+      String arn,
+      Map<String, @Nullable String> iterators,
+      int count) {
     List<Record> records = new ArrayList<>();
-    Queue<String> next = new ArrayDeque<>(iterators);
     Await.until(
         count + " records arrive",
         () -> {
-          for (int shards = next.size(); shards > 0; shards--) {
-            String from = next.remove();
-            GetRecordsResponse page = streams.getRecords(r -> r.shardIterator(from));
-            records.addAll(page.records());
-            if (page.nextShardIterator() != null) {
-              next.add(page.nextShardIterator());
+          addNewShards(streams, arn, ShardIteratorType.TRIM_HORIZON, iterators);
+          for (String shard : List.copyOf(iterators.keySet())) {
+            String from = iterators.get(shard);
+            if (from != null) {
+              GetRecordsResponse page = streams.getRecords(r -> r.shardIterator(from));
+              records.addAll(page.records());
+              iterators.put(shard, page.nextShardIterator());
             }
           }
           return records.size() >= count;
         });
     return records;
+  }
+
+  private static void addNewShards(
+      DynamoDbStreamsClient streams,
+      String arn,
+      ShardIteratorType start,
+      Map<String, @Nullable String> iterators) {
+    for (Shard shard : streams.describeStream(r -> r.streamArn(arn)).streamDescription().shards()) {
+      String id = shard.shardId();
+      if (!iterators.containsKey(id)) {
+        iterators.put(
+            id,
+            streams
+                .getShardIterator(r -> r.streamArn(arn).shardId(id).shardIteratorType(start))
+                .shardIterator());
+      }
+    }
   }
 
   private static DynamoDbClient client(URI endpoint, String id, String secret) {
