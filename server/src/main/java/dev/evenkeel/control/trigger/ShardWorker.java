@@ -11,8 +11,9 @@ import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.service.stream.LocalStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -348,20 +349,14 @@ final class ShardWorker implements Runnable {
     for (int failures = 0; mayCall(); failures++) {
       ShardReader<LocalStream.Change> reader =
           runner.open(shardId, batch.getFirst().before, _ -> stop());
+      Deque<Event> missing = new ArrayDeque<>(batch);
       try {
-        Iterator<Event> missing = batch.iterator();
-        Event next = missing.next();
         // A read that does not advance has reached the end of the shard.
         for (@Nullable Position last = null; mayCall() && !reader.position().equals(last); ) {
           last = reader.position();
-          for (LocalStream.Change change : reader.read(Limits.GET_RECORDS_MAX)) {
-            if (change.page().sequenceNumber(change.record()).equals(next.sequenceNumber)) {
-              next.setJson(json(change));
-              if (!missing.hasNext()) {
-                return true;
-              }
-              next = missing.next();
-            }
+          loadFromPage(reader, missing);
+          if (missing.isEmpty()) {
+            return true;
           }
         }
         stop();
@@ -370,6 +365,24 @@ final class ShardWorker implements Runnable {
       }
     }
     return false;
+  }
+
+  private void loadFromPage(ShardReader<LocalStream.Change> reader, Deque<Event> missing)
+      throws IOException, InterruptedException {
+    runner.reads.acquire();
+    try {
+      for (LocalStream.Change change : reader.read(Limits.GET_RECORDS_MAX)) {
+        if (!missing.isEmpty()
+            && missing
+                .getFirst()
+                .sequenceNumber
+                .equals(change.page().sequenceNumber(change.record()))) {
+          missing.removeFirst().setJson(json(change));
+        }
+      }
+    } finally {
+      runner.reads.release();
+    }
   }
 
   private void deliver() {

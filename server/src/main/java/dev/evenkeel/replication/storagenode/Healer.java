@@ -340,8 +340,7 @@ public final class Healer implements AutoCloseable {
                 || (mayWait && absences.waitFor(each).isPresent()))
         .forEach(nodes::add);
     // To a node that has just started or resumed, members that are well seem to have failed. No
-    // peer
-    // is stable for it yet, so it offers no copy until it has had time to reach them.
+    // peer is stable for it yet, so it offers no copy until it has had time to reach them.
     placement.copies(parent.group(), configuration, nodes).stream()
         .filter(to -> to != node.self())
         .filter(failureDetector.stable()::contains)
