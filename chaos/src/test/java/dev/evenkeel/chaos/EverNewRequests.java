@@ -178,6 +178,7 @@ final class EverNewRequests {
   private String renamed(String sample) {
     String existing =
         sample
+            .replace("Parameters':{", "Parameters':{'BillingMode':'PAY_PER_REQUEST',")
             .replace("00000000-0000-0000-0000-000000000000", mapping)
             .replaceAll("arn:[^']*/backup/[^']*", backup)
             .replaceAll("arn:[^']*/stream/2026[^']*", stream)
@@ -195,7 +196,7 @@ final class EverNewRequests {
   /// Returns a policy of about the given length that is dense in patterns.
   private String document(String more, int length) {
     return policy(
-        "{'Sid':'%s','Effect':'Allow','Action':'dynamodb:*','Resource':'%s'%s,'Condition':{'StringNotLike':{'aws:UserAgent':[%s]}}}"
+        "{'Sid':'%s','Effect':'Allow','Action':'dynamodb:*','Resource':'%s'%s,'Condition':{'StringNotLike':{'aws:username':[%s]}}}"
             .formatted(
                 name(0), AccessClient.TABLE + "things", more, list(length / 5, _ -> "'a*'")));
   }

@@ -118,7 +118,9 @@ class RetainedMemoryTest {
             .sorted()
             .toList()) {
       requests.prepare();
-      boolean isTestControl = requests.send(operation).body().contains("--test-controls");
+      boolean isTestControl =
+          operation.startsWith("EvenkeelAdmin")
+              && requests.send(operation).body().contains("--test-controls");
       if (isTestControl) {
         startWithKey(true);
         requests.prepare();
@@ -138,21 +140,33 @@ class RetainedMemoryTest {
     long first = heap.bytes();
     long live = first;
     boolean isRejected = false;
-    for (boolean isGrowing = true; isGrowing && !isRejected; ) {
+    String invalid = "";
+    long mark = first;
+    int rounds = 0;
+    int lastGrowing = 0;
+    // One high reading hides steady growth for a while, so a longer rise needs a longer calm.
+    while (!isRejected && rounds <= lastGrowing + Math.ceilDiv(lastGrowing, 2)) {
       assertThat(Instant.now()).as("%s still adds to the heap", operation).isBefore(deadline);
       Instant end = Instant.now().plus(ROUND_TIME);
       int sent = 0;
       for (; sent < ROUND_REQUESTS && !isRejected && Instant.now().isBefore(end); sent++) {
-        String code = send(operation).code();
+        Result result = send(operation);
+        String code = result.code();
+        invalid = code.matches("Validation.*|Malformed.*|Invalid.*") ? result.body() : invalid;
         outcomes.merge(code, 1, Integer::sum);
         isRejected = code.startsWith("LimitExceeded");
       }
-      long before = live;
       live = heap.bytes();
       requireRoom(operation, live);
-      isGrowing = live - before > (long) BYTES_PER_REQUEST * sent;
+      rounds++;
+      if (live - mark > (long) BYTES_PER_REQUEST * sent) {
+        mark = live;
+        lastGrowing = rounds;
+      }
     }
-    System.out.printf("chaos: %s: %d to %d KB; %s%n", operation, first >> 10, live >> 10, outcomes);
+    System.out.printf(
+        "chaos: %s: %d to %d KB; %s %.300s%n",
+        operation, first >> 10, live >> 10, outcomes, invalid);
     if (MUST_SUCCEED.matcher(operation).matches()) {
       assertThat(outcomes).as(operation).containsKey("OK");
     }
