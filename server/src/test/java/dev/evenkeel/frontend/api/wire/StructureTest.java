@@ -143,7 +143,8 @@ final class StructureTest {
   @Test
   void rejectsDeepNesting() {
     String deep = "[".repeat(100_000) + "]".repeat(100_000);
-    assertSerialization("{\"TableName\":\"abc\",\"Other\":" + deep + "}", null);
+    assertThat(rejection("{\"TableName\":\"abc\",\"Other\":" + deep + "}"))
+        .hasMessageContaining("Nesting Levels have exceeded supported limits");
     assertThat(read("{\"TableName\":\"abc\",\"Other\":" + "[".repeat(300) + "]".repeat(300) + "}"))
         .isNotNull();
   }
