@@ -338,6 +338,13 @@ public final class Catalogue {
     room = limit;
   }
 
+  /// @throws ApiException a LimitExceededException if that many more partitions would not fit
+  public void requireRoomFor(long partitions) {
+    if (partitions > 0) {
+      room.requireForPartitions(partitions);
+    }
+  }
+
   /// Returns the number of groups that the tables and the ledger have, or are about to get.
   public long groups() {
     return groups.get() + ledger.count();
@@ -357,7 +364,7 @@ public final class Catalogue {
   /// @throws ApiException if the table's record or the nodes have no room for another split. May
   ///   block.
   public void checkRoomForSplit(Table table) {
-    room.requireForPartitions(Split.CHILDREN);
+    requireRoomFor(Split.CHILDREN);
     if (PartitioningItem.bytes(table, false) > LIST_BYTES_MAX) {
       new ClusterVersion(items).require(Feature.UNBOUNDED_RECORDS);
     }
@@ -451,9 +458,8 @@ public final class Catalogue {
   /// Writes a table conditionally. If its item changed concurrently, reloads it into the view and
   /// returns false.
   private boolean put(Table next, @Nullable Stored<Table> before) {
-    long added = groups(next) - groups(before);
-    if (added > 0 && !next.isInternal()) {
-      room.requireForPartitions(added);
+    if (!next.isInternal()) {
+      requireRoomFor(groups(next) - groups(before));
     }
     @Nullable Stored<Table> stored = records.replace(TableItem.key(next.name()), before, next);
     if (stored != null) {

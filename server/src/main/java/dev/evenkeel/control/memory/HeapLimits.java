@@ -22,6 +22,7 @@ import java.util.TreeSet;
 public final class HeapLimits implements Room {
   private static final int COPIES = 3;
   private static final double NEAR = 0.8;
+  private static final String SINGLE_PROCESS = "the server";
 
   /// Every process may hold the route and the key range of every partition.
   private static final int ROUTE_BYTES = 256;
@@ -43,7 +44,7 @@ public final class HeapLimits implements Room {
     }
 
     String amounts() {
-      return (bytes >> 20)
+      return Math.ceilDiv(bytes, 1 << 20)
           + " MB on "
           + process
           + ", whose limit is "
@@ -52,7 +53,11 @@ public final class HeapLimits implements Room {
     }
 
     String remedy() {
-      return "restart " + process + " with " + Heap.settingFor(bytes * divisor);
+      String setting = Heap.settingFor(bytes * divisor);
+      // Other nodes may be nearly as full.
+      return process.equals(SINGLE_PROCESS)
+          ? "restart the server with " + setting
+          : "give every node at least " + setting;
     }
   }
 
@@ -97,7 +102,7 @@ public final class HeapLimits implements Room {
           subject
               + ": replicas would take "
               + usage.amounts()
-              + ". Delete tables or indexes, or "
+              + ". Delete tables or indexes and wait until they are gone, or "
               + usage.remedy());
     }
     if (heap.freeForItems() < added * region.localNodes().size() * Heap.REPLICA_BYTES
@@ -200,7 +205,7 @@ public final class HeapLimits implements Room {
   }
 
   /// The catalogue is ahead of a node while tables are being created. A node is ahead of its even
-  /// part while it stands in for another, or keeps the streams of deleted tables.
+  /// part while it replaces another, or keeps the streams of deleted tables.
   private long replicaBytes(long node, int open, long added) {
     double part = partOf(node);
     double replicas = Math.max(open, part * region.catalogue().groups()) + part * added;
@@ -228,7 +233,7 @@ public final class HeapLimits implements Room {
   }
 
   private String localName() {
-    return region.zones().mayGrow() ? name(region.localNodes().self()) : "the server";
+    return region.zones().mayGrow() ? name(region.localNodes().self()) : SINGLE_PROCESS;
   }
 
   private String name(long node) {

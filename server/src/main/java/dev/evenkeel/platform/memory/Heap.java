@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 ///
 /// @param bytes the maximum size of the heap
 /// @param tables the replicas that the catalogue calls for, and the isolated databases
-/// @param openReplicas the replicas that exist. A node that stands in for a failed one has more
-///   than the catalogue calls for, so this share is twice that of `tables`.
+/// @param openReplicas the replicas that exist. A node that replaces a failed one has more than the
+///   catalogue calls for, so this share is twice that of `tables`.
 /// @param catalogue the copies of the system table's records
 /// @param items the files, items and saved states of in-memory databases; see [#freeForItems]
 /// @param vectors cached vectors

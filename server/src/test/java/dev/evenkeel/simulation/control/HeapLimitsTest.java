@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.control;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
@@ -19,7 +20,8 @@ class HeapLimitsTest {
   /// It has room for 85 replicas, and 256 KB for the catalogue.
   private static final long SMALL_HEAP = 2 << 20;
 
-  private final Calls calls = Calls.startGrowing(1, 3, 1, _ -> {});
+  private final Calls calls =
+      Calls.startGrowing(1, 3, 1, region -> region.capacity(CapacityMode.ENFORCE));
   private final ZonedNode large = calls.region.nodes().iterator().next();
   private final ZonedNode small = calls.region.nodes().stream().toList().getLast();
 
@@ -58,7 +60,7 @@ class HeapLimitsTest {
   void tablesIndexesAndSplitsThatDoNotFitAreRejectedUntilATableIsDeleted() {
     shrink(SMALL_HEAP);
     calls.create("wide", units(70));
-    assertThat(status()).contains("replicas take", "restart node 3 with --memory");
+    assertThat(status()).contains("replicas take", "on node 3", "at least --memory");
 
     assertRejected(untilRejected("CreateTable", i -> Calls.creation("table" + i, "")));
     assertRejected(
@@ -72,6 +74,7 @@ class HeapLimitsTest {
             """));
     assertRejected(
         calls.once(large, "SplitPartition", "{'TableName':'wide','Key':{'p':{'S':'a'}}}"));
+    assertRejected(calls.once(large, "UpdateTable", "{'TableName':'wide'" + units(90) + "}"));
     calls.ok("PutItem", "{'TableName':'wide','Item':{'p':{'S':'a'}}}");
 
     calls.delete("wide");

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
@@ -83,13 +84,13 @@ final class UpdateTable implements Operation.Blocking {
   private final InitialPartitions partitions;
   private final ReplicaChanges replicas;
   private final ClusterVersion version;
-  private final boolean limitsDecreases;
+  private final boolean enforcesCapacity;
 
   UpdateTable(
       TableService service,
       ReplicaChanges replicas,
       ClusterVersion version,
-      boolean limitsDecreases) {
+      boolean enforcesCapacity) {
     this.version = version;
     this.replicas = replicas;
     this.clock = service.environment().clock();
@@ -97,7 +98,7 @@ final class UpdateTable implements Operation.Blocking {
     this.json = service.json();
     this.waiter = service.waiter();
     this.partitions = service.partitions();
-    this.limitsDecreases = limitsDecreases;
+    this.enforcesCapacity = enforcesCapacity;
   }
 
   @Override
@@ -173,8 +174,13 @@ final class UpdateTable implements Operation.Blocking {
               next =
                   VectorIndexRules.checked(
                       vector.applied(indexes.applied(next, newCapacity, allocation), allocation));
-              if (limitsDecreases) {
+              if (enforcesCapacity) {
                 DecreaseQuota.check(next, nowMillis);
+                // Splits provide a higher throughput later, when no client can be told of a
+                // failure.
+                tables
+                    .catalogue()
+                    .requireRoomFor(missingPartitions(next) - missingPartitions(table));
               }
               boolean hasPendingWork =
                   pending != null || stream.given() || !indexes.isEmpty() || !vector.isEmpty();
@@ -182,6 +188,23 @@ final class UpdateTable implements Operation.Blocking {
             });
     waiter.await(updated, now -> isInProgress(now, newIndex));
     return json.updated(Objects.requireNonNull(previous.get()), updated);
+  }
+
+  /// Returns how many partitions the table and its indexes still need for their throughput.
+  private long missingPartitions(Table table) {
+    TableSettings settings = table.settings();
+    long missing = missing(table.schema().partitioning(), settings.capacity(), settings.pending());
+    for (TableIndex index : table.derivedState().globalIndexes()) {
+      missing += missing(index.definition().partitioning(), index.capacity(), index.pending());
+    }
+    return missing;
+  }
+
+  private int missing(
+      Partitioning present, TableCapacity capacity, @Nullable TableCapacity pending) {
+    return Math.max(
+        0,
+        partitions.count(Objects.requireNonNullElse(pending, capacity).warm()) - present.count());
   }
 
   private static void checkState(
