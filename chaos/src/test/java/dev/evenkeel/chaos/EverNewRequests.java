@@ -4,9 +4,11 @@ import static dev.evenkeel.node.AccessClient.IAM;
 import static dev.evenkeel.node.AccessClient.allow;
 import static dev.evenkeel.node.AccessClient.policy;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.node.AccessClient.Result;
 import dev.evenkeel.node.SampleRequests;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 /// Sends the sample request of any operation, each time with names that the server has never seen.
 /// Odd requests address the existing table, user and role, and even requests name new ones.
 final class EverNewRequests {
+  private static final Duration CREATION_TIME = Duration.ofSeconds(90);
   private static final String LAMBDA = "AWSLambda_20150331.";
   private static final Pattern NAME = Pattern.compile("'([a-z]+)'");
 
@@ -88,7 +91,16 @@ final class EverNewRequests {
     number++;
     if (!operation.contains(":")) {
       // Servers ignore an unknown member, but their parser still reads its name.
-      return root.call(operation, "{'" + name(4_000) + "':1," + members(operation) + "}");
+      Result result = root.call(operation, "{'" + name(4_000) + "':1," + members(operation) + "}");
+      if (operation.endsWith(".CreateTable") && result.status() == 200) {
+        // A table that was accepted must fit.
+        String table = "{'TableName':'" + result.get("TableName") + "'}";
+        Await.until(
+            CREATION_TIME,
+            table + " is active",
+            () -> root.call("DescribeTable", table).get("TableStatus").equals("ACTIVE"));
+      }
+      return result;
     }
     Result result = root.iam(operation.substring(operation.indexOf(':') + 1), parameters());
     if (!result.all("SecretAccessKey").isEmpty()) {

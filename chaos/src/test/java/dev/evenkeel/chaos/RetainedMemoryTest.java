@@ -177,7 +177,7 @@ class RetainedMemoryTest {
     try {
       return requests.send(operation);
     } catch (AssertionError e) {
-      throw new AssertionError(operation + " got no response: " + server.errors(), e);
+      throw new AssertionError(operation + " did not finish: " + server.errors(), e);
     }
   }
 
@@ -228,7 +228,6 @@ class RetainedMemoryTest {
     List<String> names = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       names.add(tables.send("DynamoDB_20120810.CreateTable").ok().get("TableName"));
-      root.awaitActive(names.getLast());
     }
     heap.close();
     server.terminate();
