@@ -95,7 +95,7 @@ final class SweepReport {
       case CONFLICT ->
           "Another transaction was using the item. The SDK may not retry a conflict, so retry it yourself.";
       default ->
-          "The request failed and changed nothing. Turn on the SDK's retries, or retry it yourself. A throttled transaction is cancelled, which the SDK does not retry.";
+          "The request failed and changed nothing. Turn on the SDK's retries, or retry it yourself.";
     };
   }
 

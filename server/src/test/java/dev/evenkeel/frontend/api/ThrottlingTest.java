@@ -160,7 +160,7 @@ final class ThrottlingTest {
   }
 
   @Test
-  void transactionIsCancelledWithTheReason() {
+  void transactionGetsTheErrorThatSdksRetry() {
     createProvisioned();
     database.create("Other", "h:S");
     exhaustCapacity();
@@ -173,10 +173,32 @@ final class ThrottlingTest {
                     + "}},{'Put':{'TableName':'Tab','Item':"
                     + ITEM
                     + "}}]}"))
-        .contains("specific reasons [None, ProvisionedThroughputExceeded]")
-        .contains("{'Code':'ProvisionedThroughputExceeded','Message':'" + FULL + "'}")
-        .doesNotContain("hrottlingReasons");
+        .contains("#ProvisionedThroughputExceededException", FULL)
+        .contains(reason("TableWriteProvisionedThroughputExceeded", TABLE))
+        .doesNotContain("CancellationReasons");
     assertThat(database.ok("Scan", "{'TableName':'Other'}")).contains("'Count':0");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          TransactWriteItems | Write | {'TransactItems':[{'Delete':{'TableName':'Tab','Key':{'h':{'S':'a'}}}}]}
+          TransactGetItems | Read | {'TransactItems':[{'Get':{'TableName':'Tab','Key':{'h':{'S':'a'}}}}]}
+          ExecuteTransaction | Write | {'TransactStatements':[{'Statement':'DELETE FROM Tab WHERE h=?','Parameters':[{'S':'a'}]}]}
+          ExecuteTransaction | Read | {'TransactStatements':[{'Statement':'SELECT * FROM Tab WHERE h=?','Parameters':[{'S':'a'}]}]}
+          """)
+  void transactionAtTheOnDemandMaximumGetsAThrottlingException(
+      String operation, String side, String request) {
+    create(table().with("'OnDemandThroughput':{'MaxReadRequestUnits':1,'MaxWriteRequestUnits':1}"));
+    exhaustCapacity();
+    exhaustReadCapacity();
+
+    assertThat(database.rejectionBody(operation, request))
+        .contains("#ThrottlingException", "Table" + side + "MaxOnDemandThroughputExceeded")
+        .doesNotContain("CancellationReasons");
   }
 
   @Test
@@ -189,7 +211,7 @@ final class ThrottlingTest {
     database.ok("TransactWriteItems", both);
 
     assertThat(database.rejectionBody("TransactWriteItems", both))
-        .contains("[ProvisionedThroughputExceeded, ProvisionedThroughputExceeded]");
+        .contains("#ProvisionedThroughputExceededException");
   }
 
   @Test
@@ -252,7 +274,7 @@ final class ThrottlingTest {
   }
 
   @Test
-  void laggingIndexThrottlesWritesAndCancelsTransactions() {
+  void laggingIndexThrottlesWritesAndTransactions() {
     create(table().provisioned(500, 500));
     database.create("Other", "h:S");
     database.overload(
@@ -263,7 +285,7 @@ final class ThrottlingTest {
 
     assertThat(database.rejection("PutItem", "'Item':" + ITEM)).endsWith(INDEX_FULL);
     assertThat(database.rejectionBody("TransactWriteItems", both))
-        .contains("[None, ProvisionedThroughputExceeded]", INDEX_FULL);
+        .contains("#ProvisionedThroughputExceededException", INDEX_FULL);
     assertThat(database.throttles("ThrottledRequests")).isEqualTo(2);
     assertThat(database.throttles("WriteProvisionedThroughputThrottleEvents")).isEqualTo(2);
   }

@@ -29,9 +29,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Applies admission control to client transactions before passing them to the coordinator. If any
-/// table is out of capacity, the transaction is cancelled with reasons that identify the throttled
-/// actions. All methods block.
+/// Applies admission control to client transactions before passing them to the coordinator.
+///
+/// SDKs do not retry a cancelled transaction. As on AWS, a table or index that is out of capacity
+/// therefore throttles the whole request, and only a hot partition cancels it. All methods block.
 public final class AdmittedTransactions {
   private final Coordinator coordinator;
   private final Catalogue catalogue;
@@ -70,7 +71,11 @@ public final class AdmittedTransactions {
     for (int i = 0; i < actions.size(); i++) {
       ItemWrite write = actions.get(i).write();
       boolean isThrottled =
-          result instanceof WriteResult.Canceled(var reported) && isThrottle(reported.get(i));
+          switch (result) {
+            case WriteResult.Canceled(var reported) -> isThrottle(reported.get(i));
+            case WriteResult.Rejected(var error) -> error.isThrottle();
+            default -> false;
+          };
       admission.hot().recordRequest(write.table().id(), write.partition(), isThrottled);
     }
     return result instanceof WriteResult.Canceled(var reasons)
@@ -112,7 +117,7 @@ public final class AdmittedTransactions {
         settleWrite(
             tables.get(i), reasons.get(i) instanceof Reason.None ? taken.get(i) : 0, 0, Map.of());
       }
-      return new WriteResult.Canceled(reasons);
+      return new WriteResult.Rejected(firstError(reasons));
     }
     WriteResult result = coordinator.write(token, scope, actions, budget::requireItems);
     if (result instanceof WriteResult.Canceled(var reported)
@@ -154,7 +159,11 @@ public final class AdmittedTransactions {
     List<Reason> reasons = new ArrayList<>(reported);
     for (int i = 0; i < reported.size(); i++) {
       if (reported.get(i) instanceof Reason.Rejected(var error) && error.isThrottle()) {
-        reasons.set(i, new Reason.Rejected(throttleError(tables.get(i), error)));
+        ApiException throttle = throttleError(tables.get(i), error);
+        if (!error.isBusyPartition()) {
+          return new WriteResult.Rejected(throttle);
+        }
+        reasons.set(i, new Reason.Rejected(throttle));
       }
     }
     return new WriteResult.Canceled(reasons);
@@ -170,6 +179,15 @@ public final class AdmittedTransactions {
 
   private ApiException throttleError(TableSchema schema, ApiException reported) {
     return admission.writeWasThrottled(catalogue.table(schema.name()), reported);
+  }
+
+  private static ApiException firstError(List<Reason> reasons) {
+    for (Reason reason : reasons) {
+      if (reason instanceof Reason.Rejected(var error)) {
+        return error;
+      }
+    }
+    throw new IllegalArgumentException("no action was rejected");
   }
 
   private static boolean isThrottle(Reason reason) {
@@ -191,8 +209,8 @@ public final class AdmittedTransactions {
 
   /// See [Coordinator#read].
   ///
-  /// @throws ApiException a TransactionCanceledException if a table or partition throttles the
-  ///   read, or if it conflicts with another transaction
+  /// @throws ApiException a throttling error if a table is out of capacity, or a
+  ///   TransactionCanceledException for a hot partition or a conflict
   public List<@Nullable BinaryItem> read(List<ItemKey> items, ResponseBudget budget) {
     Attempt.onSend();
     List<TableSchema> tables = items.stream().map(ItemKey::table).toList();
@@ -211,7 +229,7 @@ public final class AdmittedTransactions {
         settleRead(tables.get(i), reasons.get(i) instanceof Reason.None ? each : 0, 0);
         recordRequest(items.get(i), isThrottle(reasons.get(i)));
       }
-      throw TransactionErrors.canceled(reasons);
+      throw firstError(reasons);
     }
     ReadResult result = coordinator.read(items, budget::requireItems);
     if (result instanceof ReadResult.Items(var found)) {
