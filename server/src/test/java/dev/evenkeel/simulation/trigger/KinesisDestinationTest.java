@@ -342,4 +342,16 @@ class KinesisDestinationTest {
     assertThat(response.isOk()).isFalse();
     return response.body();
   }
+
+  @Test
+  void binaryValuesAreEncodedTwice() {
+    enable();
+    put("a", "{'L':[{'B':'EgIIew=='},{'M':{'set':{'BS':['EgIIew==']}}}]}");
+    put("a", "{'B':'EgIIew=='}");
+    calls.await("both changes arrive", () -> received.size() == 2);
+
+    assertThat(JsonText.text(AttributeValue.M.of(change(received.getLast()))).replace('"', '\''))
+        .contains("'v':{'B':'RWdJSWV3PT0='}")
+        .contains("[{'B':'RWdJSWV3PT0='},{'M':{'set':{'BS':['RWdJSWV3PT0=']}}}]");
+  }
 }

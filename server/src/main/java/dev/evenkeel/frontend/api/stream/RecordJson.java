@@ -11,6 +11,7 @@ import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.stream.TableStream;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -70,9 +71,9 @@ public record RecordJson(StreamReader streams, Arns arns) {
         isMicros ? record.commitMicros() : TimeUnit.MICROSECONDS.toMillis(record.commitMicros()));
     out.string("ApproximateCreationDateTimePrecision", isMicros ? precision.name() : null);
     BinaryItem keys = keys(table.schema().keys(), record);
-    image("Keys", keys, out);
-    image("NewImage", record.after(), out);
-    image("OldImage", record.before(), out);
+    image("Keys", encodedAgain(keys), out);
+    image("NewImage", encodedAgain(record.after()), out);
+    image("OldImage", encodedAgain(record.before()), out);
     out.number(
             "SizeBytes",
             (long) keys.size()
@@ -80,6 +81,34 @@ public record RecordJson(StreamReader streams, Arns arns) {
                 + BinaryItem.sizeOf(record.before()))
         .end();
     return out.string("eventSource", "aws:dynamodb").finish().body().copy();
+  }
+
+  /// Consumers that were written for AWS decode binary values from Base64 twice, because AWS
+  /// encodes them twice for Kinesis.
+  private static @Nullable BinaryItem encodedAgain(@Nullable BinaryItem item) {
+    return item == null ? null : BinaryItem.of(encodedAgain(item.toMap()));
+  }
+
+  private static Map<String, AttributeValue> encodedAgain(Map<String, AttributeValue> members) {
+    Map<String, AttributeValue> encoded = new LinkedHashMap<>();
+    members.forEach((name, value) -> encoded.put(name, encodedAgain(value)));
+    return encoded;
+  }
+
+  private static AttributeValue encodedAgain(AttributeValue value) {
+    return switch (value) {
+      case AttributeValue.B(var bytes) -> new AttributeValue.B(base64(bytes));
+      case AttributeValue.BS(var set) ->
+          new AttributeValue.BS(set.stream().map(RecordJson::base64).toList());
+      case AttributeValue.L(var elements) ->
+          new AttributeValue.L(elements.stream().map(RecordJson::encodedAgain).toList());
+      case AttributeValue.M(var members) -> AttributeValue.M.of(encodedAgain(members));
+      default -> value;
+    };
+  }
+
+  private static AttributeValue.Bytes base64(AttributeValue.Bytes bytes) {
+    return new AttributeValue.Bytes(Base64.getEncoder().encode(bytes.array()));
   }
 
   private void writeChange(StreamReader.Records read, ChangeRecord record, JsonOut out) {
