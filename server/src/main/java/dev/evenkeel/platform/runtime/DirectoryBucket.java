@@ -3,6 +3,7 @@ package dev.evenkeel.platform.runtime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.platform.environment.Bucket;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -44,21 +45,41 @@ public record DirectoryBucket(Path root) implements Bucket {
                 attributes.isRegularFile()
                     && (directory + start.relativize(file)).startsWith(prefix)
                     && !String.valueOf(file.getFileName()).startsWith(PART))) {
-      return files
-          .limit(max)
-          .map(file -> new Entry(directory + start.relativize(file), file.toFile().length()))
-          .toList();
+      return files.limit(max).map(file -> entry(directory + start.relativize(file), file)).toList();
     } catch (UncheckedIOException e) {
       throw new IOException("cannot list " + start, e);
     }
   }
 
+  private static Entry entry(String key, Path file) {
+    return new Entry(key, file.toFile().length(), Long.toString(file.toFile().lastModified()));
+  }
+
+  /// A file can be overwritten while it is open, so every read is followed by a check.
   @Override
-  public InputStream open(String key) throws IOException {
+  public InputStream open(Entry object) throws IOException {
+    Path file = file(object.key());
     try {
-      return Files.newInputStream(file(key));
+      return new FilterInputStream(Files.newInputStream(file)) {
+        @Override
+        public int read() throws IOException {
+          return checked(super.read());
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+          return checked(super.read(into, offset, length));
+        }
+
+        private int checked(int result) throws IOException {
+          if (!object.matches(entry(object.key(), file))) {
+            throw object.changed();
+          }
+          return result;
+        }
+      };
     } catch (NoSuchFileException _) {
-      throw new RejectedException("S3NoSuchKey", "The object was deleted: " + key);
+      throw new RejectedException("S3NoSuchKey", "The object was deleted: " + object.key());
     }
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record S3Bucket(
     String name, String prefix, @Nullable URI endpoint, @Nullable Source source) {
   private static final String AWS_HOSTS = ".*\\.amazonaws\\.com(\\.cn)?";
-  private static final String LOOPBACK_HOSTS = "localhost|127\\..*|\\[::1]";
+  static final String LOOPBACK_HOSTS = "localhost|127\\..*|\\[::1]";
 
   /// The options of a restore source, which are empty unless they replace those of the process.
   public record Source(String region, String profile) {}

@@ -19,11 +19,11 @@ import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ChunkedObject;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +61,7 @@ final class BulkStages {
         listing(share.nonce()),
         0,
         objects.stream()
-            .map(each ->
-                new WireWriter(each.key().length()).text(each.key()).int64(each.bytes()).finish())
+            .map(each -> ListedObjects.finish(new WireWriter(each.key().length()), each))
             .toList());
     // The partitions are asked, because a recovery could set a counter in the catalogue back.
     long serial = 1 + fence(context, table(share).schema().partitioning().all(), BulkPosition.NONE);
@@ -115,20 +114,18 @@ final class BulkStages {
     for (byte[] entry :
         ChunkedObject.read(
             share.archive().objects(), listing(share.transfer().state().bulk().listing()), 0)) {
-      WireReader in = new WireReader(entry);
-      objects.add(new Bucket.Entry(in.text(), in.int64()));
+      objects.add(ListedObjects.read(new WireReader(entry)));
     }
     return objects;
   }
 
   /// The partitions skip records by number, which must not have moved to other items.
   private void requireUnchanged(List<Bucket.Entry> objects) throws IOException {
-    Set<Bucket.Entry> present = new HashSet<>(share.listInput());
+    Map<String, Bucket.Entry> present = new HashMap<>();
+    share.listInput().forEach(each -> present.put(each.key(), each));
     for (Bucket.Entry object : objects) {
-      if (!present.contains(object)) {
-        throw new Bucket.RejectedException(
-            "S3ObjectChanged",
-            "The object " + object.key() + " was changed or deleted during the operation");
+      if (!object.matches(present.get(object.key()))) {
+        throw object.changed();
       }
     }
   }

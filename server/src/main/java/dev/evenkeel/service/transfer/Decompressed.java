@@ -83,7 +83,7 @@ final class Decompressed extends BulkInputStream {
       throws IOException {
     this.onRead = onRead;
     this.share = share;
-    this.source = new Source(share.bucket().open(object.key()));
+    this.source = new Source(share.bucket().open(object));
     this.compression = compression;
     this.hasCompressedName = object.key().endsWith(".gz") || object.key().endsWith(".zst");
   }

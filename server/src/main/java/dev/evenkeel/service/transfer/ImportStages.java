@@ -72,11 +72,7 @@ final class ImportStages {
       }
       bytes += object.bytes();
       entries.add(
-          new WireWriter(object.key().length())
-              .varint(number)
-              .text(object.key())
-              .int64(object.bytes())
-              .finish());
+          ListedObjects.finish(new WireWriter(object.key().length()).varint(number), object));
     }
     ChunkedObject.write(share.archive().archive().sink(), share.temporary("objects"), 0, entries);
     return new Share.Result(Counts.NONE, Stage.READ, number + 1);
@@ -96,7 +92,7 @@ final class ImportStages {
     for (byte @Nullable [] entry = entries.poll(); entry != null; entry = entries.poll()) {
       WireReader in = new WireReader(entry);
       number = in.varint();
-      Bucket.Entry object = new Bucket.Entry(in.text(), in.int64());
+      Bucket.Entry object = ListedObjects.read(in);
       bytes += object.bytes();
       if (number == share.number()) {
         own.add(object);

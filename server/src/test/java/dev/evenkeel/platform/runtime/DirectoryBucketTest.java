@@ -2,11 +2,14 @@ package dev.evenkeel.platform.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.evenkeel.platform.environment.Bucket;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +39,9 @@ class DirectoryBucketTest {
     assertThat(bucket.list("data", 10))
         .extracting(Bucket.Entry::key)
         .containsExactlyInAnyOrder("data/a", "data2/b", "data.bak");
-    assertThat(bucket.list("data/", 10)).containsExactly(new Bucket.Entry("data/a", 1));
+    assertThat(bucket.list("data/", 10))
+        .extracting(Bucket.Entry::key, Bucket.Entry::bytes)
+        .containsExactly(tuple("data/a", 1L));
     assertThat(bucket.list("", 10)).hasSize(4);
     assertThat(bucket.list("missing/", 10)).isEmpty();
   }
@@ -52,7 +57,8 @@ class DirectoryBucketTest {
         "a\0/b"
       })
   void noKeyLeavesTheDirectory(String key) {
-    assertThatThrownBy(() -> bucket.open(key)).isInstanceOf(Bucket.RejectedException.class);
+    assertThatThrownBy(() -> bucket.open(new Bucket.Entry(key, 6, "")))
+        .isInstanceOf(Bucket.RejectedException.class);
     assertThatThrownBy(() -> bucket.put(key, new byte[0]))
         .isInstanceOf(Bucket.RejectedException.class);
     assertThatThrownBy(() -> bucket.list(key + "/", 1))
@@ -64,8 +70,21 @@ class DirectoryBucketTest {
   void ignoresLeadingAndRepeatedSlashes() throws IOException {
     bucket.put("/daily//a", new byte[] {1});
     assertThat(parent.resolve("bucket/daily/a")).exists();
-    assertThat(bucket.list("/daily//", 10)).containsExactly(new Bucket.Entry("/daily//a", 1));
+    assertThat(bucket.list("/daily//", 10))
+        .extracting(Bucket.Entry::key)
+        .containsExactly("/daily//a");
     assertThatThrownBy(() -> bucket.put("/", new byte[0]))
         .isInstanceOf(Bucket.RejectedException.class);
+  }
+
+  @Test
+  void aFileThatIsOverwrittenWhileItIsReadFails() throws IOException {
+    Path file = Files.writeString(parent.resolve("bucket/items"), "old");
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+    try (InputStream in = bucket.open(bucket.list("items", 1).getFirst())) {
+      assertThat(in.read()).isEqualTo('o');
+      Files.writeString(file, "new");
+      assertThatThrownBy(in::readAllBytes).hasMessageContaining("items was changed");
+    }
   }
 }

@@ -29,20 +29,27 @@ public record MemoryBucket(ObjectStore objects, String root) implements Bucket {
       for (String name : page) {
         if (name.startsWith(root + prefix) && found.size() < max) {
           found.add(
-              new Entry(
-                  name.substring(root.length()), Objects.requireNonNull(objects.get(name)).length));
+              entry(name.substring(root.length()), Objects.requireNonNull(objects.get(name))));
         }
       }
     }
     return found;
   }
 
+  private static Entry entry(String key, byte[] content) {
+    return new Entry(key, content.length, Integer.toHexString(Arrays.hashCode(content)));
+  }
+
   @Override
-  public InputStream open(String key) throws IOException {
-    if (key.endsWith(UNREADABLE)) {
+  public InputStream open(Entry object) throws IOException {
+    if (object.key().endsWith(UNREADABLE)) {
       throw new IOException("the object is unreadable");
     }
-    return new ByteArrayInputStream(Objects.requireNonNull(objects.get(root + key)));
+    byte[] content = Objects.requireNonNull(objects.get(root + object.key()));
+    if (!object.matches(entry(object.key(), content))) {
+      throw object.changed();
+    }
+    return new ByteArrayInputStream(content);
   }
 
   @Override

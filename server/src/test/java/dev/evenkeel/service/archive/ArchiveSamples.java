@@ -15,6 +15,7 @@ import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.replication.partition.StoreSamples;
 import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.ReplicaState;
+import dev.evenkeel.service.transfer.ListedObjects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -91,12 +92,12 @@ public final class ArchiveSamples {
     };
   }
 
-  /// Each record has the key and the size of an input object.
+  /// Each record has the key, the size and the version of an input object.
   private Decoded bulkPutObjects() throws IOException {
     List<Object> values = new ArrayList<>();
     for (byte[] record : records()) {
       WireReader in = new WireReader(record);
-      values.add(List.of(in.text(), in.int64()));
+      values.add(ListedObjects.read(in));
     }
     return compressed(values, () -> ChunkedObject.write(sink, directory(), 0, records()));
   }

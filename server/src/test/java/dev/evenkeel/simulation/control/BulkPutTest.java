@@ -235,9 +235,10 @@ class BulkPutTest {
   @Test
   void failsIfAnObjectHasChangedBeforeItResumes() {
     String job = startSlow();
-    puts.upload(TABLE, "a", Stream.of(BulkPuts.line(1, "other", "")));
+    puts.upload(TABLE, "a", IntStream.range(0, 2_500).mapToObj(i -> BulkPuts.line(i, "same", "")));
     failPower();
     assertThat(puts.awaitEnd(job).body()).contains("FAILED", "S3ObjectChanged");
+    assertThat(puts.items(TABLE)).doesNotContainValue("same");
   }
 
   @Test

@@ -103,7 +103,7 @@ public record ExportedTables(Calls calls) {
   public static List<String> lines(Bucket bucket, String prefix) throws IOException {
     List<String> lines = new ArrayList<>();
     for (Bucket.Entry object : bucket.list(prefix, Integer.MAX_VALUE)) {
-      try (InputStream in = new GZIPInputStream(bucket.open(object.key()))) {
+      try (InputStream in = new GZIPInputStream(bucket.open(object))) {
         lines.addAll(new String(in.readAllBytes(), UTF_8).lines().toList());
       }
     }

@@ -117,7 +117,7 @@ final class TriggeredTable {
     Bucket bucket = MemoryBucket.in(region.archive(), "failed");
     SortedMap<String, String> objects = new TreeMap<>();
     for (Bucket.Entry entry : bucket.list("", 100)) {
-      try (InputStream in = bucket.open(entry.key())) {
+      try (InputStream in = bucket.open(entry)) {
         objects.put(entry.key(), new String(in.readAllBytes(), UTF_8));
       }
     }
