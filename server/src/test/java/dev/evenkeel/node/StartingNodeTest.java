@@ -106,6 +106,7 @@ class StartingNodeTest {
     Await.value(
         () -> page("/health/ready"), text -> text.matches("(?s).*node 2 at .*node 3 at .*"));
     assertThat(listTables().statusCode()).isEqualTo(503);
+    assertThat(listTables().headers().firstValue("x-amz-retry-after")).hasValue("1000");
     assertThat(listTables().body()).contains("#ServiceUnavailable", "waiting for a quorum");
     assertThat(first).as("startup, which the banner and the ready file wait for").isNotDone();
 

@@ -60,6 +60,7 @@ public final class HttpEndpoint implements AutoCloseable {
       HTTP/1.1 503 Service Unavailable\r
       Server: Server\r
       Connection: close\r
+      x-amz-retry-after: 1000\r
       Content-Length: 0\r
       \r
       """

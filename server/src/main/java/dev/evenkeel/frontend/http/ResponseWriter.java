@@ -23,6 +23,12 @@ final class ResponseWriter {
   /// As on AWS, the response to an oversized request has neither a body nor a content type.
   static final int TOO_LARGE = 413;
 
+  private static final int UNAVAILABLE = 503;
+
+  /// SDKs otherwise use up their retries within 200 ms, which is shorter than an election or a
+  /// start. The value is in milliseconds.
+  private static final byte[] RETRY_AFTER = ascii("\r\nx-amz-retry-after: 1000");
+
   private static final byte[] STATUS_OK = ascii("HTTP/1.1 200 OK\r\nServer: Server\r\nDate: ");
   private static final byte[] AFTER_STATUS = ascii("\r\nServer: Server\r\nDate: ");
   private static final byte[] CONTENT_TYPE = ascii("\r\nContent-Type: ");
@@ -118,6 +124,9 @@ final class ResponseWriter {
     }
     if (exchange.isCorsAllowed()) {
       crossOrigin(exchange.preflight());
+    }
+    if (status == UNAVAILABLE) {
+      append(RETRY_AFTER);
     }
     if (exchange.headers() != null) {
       append(ascii("\r\n" + exchange.headers()));

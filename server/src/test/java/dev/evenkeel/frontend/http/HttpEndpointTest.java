@@ -251,7 +251,8 @@ class HttpEndpointTest {
 
   void assertConnectionRejected(Socket client) throws IOException {
     assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .startsWith("HTTP/1.1 503 ");
+        .startsWith("HTTP/1.1 503 ")
+        .contains("x-amz-retry-after: 1000");
   }
 
   Socket socket(InetSocketAddress address) throws IOException {
