@@ -17,15 +17,15 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends binutils ca-certificates curl git make maven python3
-      - uses: actions/checkout@v5
+          apt-get install --yes --no-install-recommends binutils ca-certificates curl git libatomic1 make maven python3
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Build the packages
@@ -34,7 +34,7 @@ jobs:
           make dist PUBLISH=1
           test -e "dist/evenkeel-${GITHUB_REF_NAME#v}-linux-x64.tar.gz"
           awk '/^## / { entries++; next } entries == 1' CHANGELOG.md >dist/notes.md
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: |
@@ -57,11 +57,11 @@ jobs:
       id-token: write
       packages: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: packages
           path: dist
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Publish the npm packages, with the launcher last
