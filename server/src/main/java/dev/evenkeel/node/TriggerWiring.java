@@ -10,8 +10,8 @@ import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.platform.environment.FunctionTransport;
 import dev.evenkeel.platform.environment.ServiceTransport;
 import dev.evenkeel.platform.runtime.CredentialSource;
+import dev.evenkeel.platform.runtime.Proxies;
 import dev.evenkeel.platform.task.Lifecycle;
-import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.HttpFunctions;
 import dev.evenkeel.tools.client.HttpService;
 import dev.evenkeel.tools.client.Profile;
@@ -46,7 +46,10 @@ final class TriggerWiring {
             ? FunctionTransport.NONE
             : lifecycle.add(
                 new HttpFunctions(
-                    functions.urls(), functions.timeout(), Trust.withPublic(System.getenv())));
+                    functions.urls(),
+                    functions.timeout(),
+                    Trust.withPublic(System.getenv()),
+                    new Proxies(System.getenv())));
     // A copy of a whole disk keeps the directory's fingerprint, but needs an archive of its own.
     String archive = settings.isArchiveConfigured() ? settings.archive().toString() : "";
     String place = (directory == null ? "" : directory.fingerprint()) + " " + archive;
@@ -82,12 +85,13 @@ final class TriggerWiring {
                 settings.profile(),
                 new CredentialSource.Server(
                     endpoint, isAws ? aws.group(1) : "us-east-1", isAws, authorities)));
-    HttpService.Keys keys =
-        () -> {
-          CredentialSource.@Nullable Key key = source.resolve();
-          return key == null ? null : new Credentials(key.id(), key.secret(), key.sessionToken());
-        };
     return lifecycle.add(
-        new HttpService(service, settings.names(), endpoint, keys, Trust.withPublic(variables)));
+        new HttpService(
+            service,
+            settings.names(),
+            endpoint,
+            source,
+            Trust.withPublic(variables),
+            new Proxies(variables)));
   }
 }

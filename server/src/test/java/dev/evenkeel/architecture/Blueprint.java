@@ -199,7 +199,7 @@ final class Blueprint {
     allow("config", "platform.encryption");
 
     // The client works with any DynamoDB endpoint and knows nothing about the server.
-    allow("tools.client", "platform.text", "platform.pem", "data.admin");
+    allow("tools.client", "platform.text", "platform.runtime", "platform.pem", "data.admin");
     allow("tools.template", "tools.client");
     allow("tools.transfer", "tools.template", "platform.file");
     allow("tools.stream", "tools.client", "data.stream");

@@ -11,8 +11,9 @@ import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.platform.runtime.CredentialSource;
+import dev.evenkeel.platform.runtime.Proxies;
 import dev.evenkeel.tools.cli.server.Launcher;
-import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.HttpService;
 import dev.evenkeel.tools.client.JsonText;
@@ -164,8 +165,13 @@ class KinesisNodeTest {
             Signer.Service.KINESIS,
             Set.of(),
             URI.create(url),
-            () -> new Credentials("id", "secret", null),
-            Trust.DEFAULT)) {
+            new CredentialSource(
+                Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "secret"),
+                _ -> Map.of(),
+                null,
+                new CredentialSource.Server(URI.create(url), "local", false, List.of())),
+            Trust.DEFAULT,
+            new Proxies(Map.of()))) {
       assertThat(kinesis.call("eu-west-1", "PutRecords", "{}".getBytes(UTF_8)).status())
           .isEqualTo(200);
     }

@@ -15,6 +15,7 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileSupplier;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.profiles.ProfileProperty;
 import software.amazon.awssdk.regions.Region;
@@ -90,7 +91,7 @@ record AssumedRole(AwsCredentialsProvider source, SdkAutoCloseable client, Strin
   }
 
   static AssumedRole ofProfile() {
-    ProfileCredentialsProvider profile = ProfileCredentialsProvider.create();
+    ProfileCredentialsProvider profile = keysOf(null);
     return new AssumedRole(profile, profile, "the profile");
   }
 
@@ -123,5 +124,15 @@ record AssumedRole(AwsCredentialsProvider source, SdkAutoCloseable client, Strin
   @Override
   public void close() {
     client.close();
+  }
+
+  /// A session is renewed by rewriting the credentials file, which the SDK otherwise reads once.
+  ///
+  /// @param name null for the default profile
+  static ProfileCredentialsProvider keysOf(@Nullable String name) {
+    return ProfileCredentialsProvider.builder()
+        .profileFile(ProfileFileSupplier.defaultSupplier())
+        .profileName(name)
+        .build();
   }
 }

@@ -5,7 +5,6 @@ import dev.evenkeel.platform.pem.PemCertificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -289,16 +288,18 @@ public final class CredentialSource implements AutoCloseable {
   }
 
   /// Selects the same proxy as all other requests of a command.
-  private static ProxyConfiguration proxy(URI url) {
+  private ProxyConfiguration proxy(URI url) throws IOException {
+    Proxies proxies = new Proxies(variables);
     ProxyConfiguration.Builder proxy =
         ProxyConfiguration.builder().useEnvironmentVariableValues(false);
-    Proxy selected = ProxySelector.getDefault().select(url).getFirst();
+    Proxy selected = proxies.select(url).getFirst();
     if (selected.type() == Proxy.Type.HTTP
         && selected.address() instanceof InetSocketAddress address) {
-      proxy
-          .endpoint(URI.create("http://" + address.getHostString() + ":" + address.getPort()))
-          .username(System.getProperty("https.proxyUser"))
-          .password(System.getProperty("https.proxyPassword"));
+      proxy.endpoint(URI.create("http://" + address.getHostString() + ":" + address.getPort()));
+      List<String> login = proxies.login(url);
+      if (!login.isEmpty()) {
+        proxy.username(login.getFirst()).password(login.getLast());
+      }
     }
     return proxy.build();
   }

@@ -20,6 +20,7 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileFileSupplier;
 import software.amazon.awssdk.profiles.ProfileProperty;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
@@ -101,7 +102,7 @@ final class S3Connection {
 
   private static AwsCredentialsProvider credentials(S3Bucket bucket, Profile profile)
       throws IOException {
-    ProfileCredentialsProvider found = ProfileCredentialsProvider.create(profile.name());
+    ProfileCredentialsProvider found = AssumedRole.keysOf(profile.name());
     if (profile.property(ProfileProperty.ROLE_ARN).isPresent()) {
       return new AssumedRole(found, found, "the profile");
     }
@@ -125,11 +126,13 @@ final class S3Connection {
     }
     AwsCredentialsProvider found =
         bucket.isAws()
-            ? DefaultCredentialsProvider.builder().build()
+            ? DefaultCredentialsProvider.builder()
+                .profileFile(ProfileFileSupplier.defaultSupplier())
+                .build()
             : AwsCredentialsProviderChain.of(
                 SystemPropertyCredentialsProvider.create(),
                 EnvironmentVariableCredentialsProvider.create(),
-                ProfileCredentialsProvider.create());
+                AssumedRole.keysOf(null));
     try {
       found.resolveCredentials();
       return found;

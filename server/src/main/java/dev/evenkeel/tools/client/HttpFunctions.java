@@ -3,6 +3,7 @@ package dev.evenkeel.tools.client;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.environment.FunctionTransport;
+import dev.evenkeel.platform.runtime.Proxies;
 import dev.evenkeel.tools.gameday.Result;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -46,10 +47,10 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
   private final SharedHttpClient client;
 
   /// @param urls by function name; a user name and password are sent by basic authentication
-  public HttpFunctions(Map<String, URI> urls, Duration timeout, Trust trust) {
+  public HttpFunctions(Map<String, URI> urls, Duration timeout, Trust trust, Proxies proxies) {
     this.urls = new TreeMap<>(urls);
     this.timeout = timeout;
-    this.client = new SharedHttpClient(trust);
+    this.client = new SharedHttpClient(trust, proxies);
   }
 
   @Override

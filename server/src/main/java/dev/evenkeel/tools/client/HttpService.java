@@ -2,6 +2,8 @@ package dev.evenkeel.tools.client;
 
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.platform.environment.ServiceTransport;
+import dev.evenkeel.platform.runtime.CredentialSource;
+import dev.evenkeel.platform.runtime.Proxies;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -27,25 +29,29 @@ public final class HttpService implements ServiceTransport, AutoCloseable {
 
   private static final Pattern AWS_REGION = Pattern.compile("[a-z]{2,4}-[a-z-]+-\\d+");
 
+  private static final int OK = 200;
+  private static final Pattern STALE_KEY =
+      Pattern.compile(
+          "ExpiredToken|InvalidClientTokenId|UnrecognizedClient|Signature|AccessDenied|InvalidSecurity");
+
   private final Signer.Service service;
   private final Set<String> names;
   private final Target target;
-  private final Keys keys;
+  private final CredentialSource keys;
   private final SharedHttpClient client;
 
-  /// Supplies the current credentials, or null for a service that needs none. May block.
-  @FunctionalInterface
-  public interface Keys {
-    @Nullable Credentials get() throws IOException;
-  }
-
   public HttpService(
-      Signer.Service service, Set<String> names, URI endpoint, Keys keys, Trust trust) {
+      Signer.Service service,
+      Set<String> names,
+      URI endpoint,
+      CredentialSource keys,
+      Trust trust,
+      Proxies proxies) {
     this.service = service;
     this.names = names;
     this.target = new Target(endpoint, FALLBACK_REGION, null, trust);
     this.keys = keys;
-    this.client = new SharedHttpClient(trust);
+    this.client = new SharedHttpClient(trust, proxies);
   }
 
   @Override
@@ -60,6 +66,10 @@ public final class HttpService implements ServiceTransport, AutoCloseable {
         client.send(request(region, service.targetPrefix() + operation, body), RESPONSE_BYTES_MAX);
     try {
       HttpResponse<String> response = pending.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      if (response.statusCode() != OK && STALE_KEY.matcher(response.body()).find()) {
+        // The caller's next attempt finds a session or key that was renewed in the meantime.
+        keys.reload();
+      }
       return new Reply(response.statusCode(), response.body());
     } catch (TimeoutException e) {
       throw new IOException(
@@ -73,10 +83,11 @@ public final class HttpService implements ServiceTransport, AutoCloseable {
   }
 
   private HttpRequest request(String region, String operation, byte[] body) throws IOException {
+    CredentialSource.@Nullable Key key = keys.resolve();
     Signer signer =
         new Signer(
             service,
-            keys.get(),
+            key == null ? null : new Credentials(key.id(), key.secret(), key.sessionToken()),
             AWS_REGION.matcher(region).matches() ? region : target.region(),
             target.host(),
             target.time());

@@ -121,7 +121,7 @@ abstract class MigrationCommand implements Callable<Integer> {
       throw CommandException.usage("--read-units: " + readUnits + " is not a positive number");
     }
     try (ConsoleReporter reporter = new ConsoleReporter(context, isConfirmed());
-        HttpsProxy _ = new HttpsProxy(context.variables())) {
+        DefaultProxy _ = new DefaultProxy(context.variables())) {
       run(
           new Migration(
               new RemoteTable(
