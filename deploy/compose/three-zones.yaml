@@ -16,6 +16,8 @@ x-node: &node
 x-settings: &settings
   EVENKEEL_NODES: 1=a@node-1:9000,2=b@node-2:9000,3=c@node-3:9000
   EVENKEEL_LISTEN: 0.0.0.0:9000
+  # The containers share a private network, and their ports are published only on this machine.
+  EVENKEEL_ALLOW_PLAINTEXT: clients,nodes
   EVENKEEL_ARCHIVE: file:/archive
   EVENKEEL_HEAP: 512m
   EVENKEEL_INITIAL_KEY_ID: &id ${EVENKEEL_KEY_ID:?set it to an access key ID of 4 or more letters and digits}

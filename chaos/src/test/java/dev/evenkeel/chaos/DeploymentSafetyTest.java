@@ -104,6 +104,7 @@ class DeploymentSafetyTest {
                   "rollout",
                   "--from=old",
                   "--to=new",
+                  "--check=true",
                   "--bake=20s",
                   "--timeout=3m",
                   "--max-slowdown=1000"));

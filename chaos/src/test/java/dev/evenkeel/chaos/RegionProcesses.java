@@ -181,6 +181,17 @@ final class RegionProcesses implements AutoCloseable {
     return track(damaged.contains(node) ? process.expectDamagedFiles() : process);
   }
 
+  /// Runs another build's `start --check` with the settings of a process.
+  Executable.Result check(int node, Executable executable)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(
+            List.of("start", "--check", "--port=" + ports[node], "--data-dir=" + directory(node)));
+    command.addAll(isRouter(node) ? routerArguments() : arguments(node, peerPorts));
+    command.addAll(setup.arguments().get(isRouter(node) ? 0 : node));
+    return executable.run(Map.of(), command.toArray(String[]::new));
+  }
+
   private ServerProcess track(ServerProcess process) {
     launched.add(process);
     return process;

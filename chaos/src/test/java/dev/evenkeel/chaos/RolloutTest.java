@@ -29,6 +29,9 @@ class RolloutTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Executable CURRENT = Executable.CURRENT;
 
+  /// Fails for the nodes that the file `unfit` lists.
+  private static final String CHECK = "! grep -sx \"node $EVENKEEL_ROLLOUT_NODE\" unfit";
+
   /// Leaves a request for the test, which owns the processes, and waits until it is carried out.
   private static final String RESTART =
       "echo $EVENKEEL_ROLLOUT_URL $EVENKEEL_ROLLOUT_VERSION >next && mv next request"
@@ -56,6 +59,9 @@ class RolloutTest {
     run(() -> {
       try (SdkLoad application = SdkLoad.startBehindLoadBalancer(region, directory)) {
         assertEnds(start("--dry-run"), 0, "stage 3 of 3: node 3 (zone c)", "Nothing was changed");
+        Path unfit = Files.writeString(directory.resolve("unfit"), "node 3\n");
+        assertEnds(start(), 1, "the check command for node 3");
+        Files.delete(unfit);
         assertThat(restarts).isEmpty();
 
         Process first = start("--bake", "20s");
@@ -188,6 +194,8 @@ class RolloutTest {
                 "old",
                 "--to",
                 "new",
+                "--check",
+                CHECK,
                 "--restart",
                 RESTART,
                 "--timeout",

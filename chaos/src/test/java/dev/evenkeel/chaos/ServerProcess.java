@@ -130,6 +130,9 @@ public final class ServerProcess implements AutoCloseable {
     if (Feature.SCRUB.isIn(executable.version())) {
       builder.environment().put("EVENKEEL_SCRUB_INTERVAL", "15s");
     }
+    if (!network.equals(ProcessNetwork.LOCAL)) {
+      builder.environment().put("EVENKEEL_ALLOW_PLAINTEXT", "clients,nodes");
+    }
     builder.environment().putAll(environment);
     return new ServerProcess(builder.start(), network, port, directory, errors);
   }

@@ -90,6 +90,10 @@ class UpgradeTest {
         checkSettings();
         Backup byPrevious = backUp(client);
 
+        for (int process = 0; process < region.processes(); process++) {
+          Executable.Result check = region.check(process, current);
+          assertThat(check.status()).as(check.output()).isZero();
+        }
         int killed = random.nextInt(RegionProcesses.NODES);
         replace(List.of(ROUTER, 0, 1, 2), current, killed);
         assertRestores(client, byPrevious);

@@ -26,6 +26,7 @@ public final class SecuredNode implements AutoCloseable {
         SettingsFixture.of(
             directory.resolve("data"),
             "like-aws=" + isLikeAws,
+            "encrypted-volumes=true",
             // Nothing is written to a table with a trigger, so this function is never called.
             "functions=audit=http://127.0.0.1:1/",
             (regions.length == 1 ? "region=" : "regions=") + String.join(",", regions));

@@ -45,7 +45,7 @@ public final class SettingKeys {
           "ADDRESS",
           "127.0.0.1",
           SettingValue::nonEmpty,
-          "Address to listen on (default: {default}). A non-loopback address requires an access key.");
+          "Address to listen on (default: {default}). A non-loopback address requires an access key and TLS.");
 
   public static final SettingKey<Path> DATA_DIR =
       define(
@@ -548,6 +548,24 @@ public final class SettingKeys {
           "FILE",
           SettingValue::path,
           "File that contains the secret for --initial-key-id.");
+
+  public static final SettingKey<String> MONITORING_KEY_ID =
+      optional(
+          "monitoring-key-id",
+          "ID",
+          SettingValue::nonEmpty,
+          "Add an access key with this ID and the monitoring policy, unless it has been removed.");
+
+  public static final SettingKey<Path> MONITORING_KEY_SECRET_FILE =
+      optional(
+          "monitoring-key-secret-file",
+          "FILE",
+          SettingValue::path,
+          "File that contains the secret for --monitoring-key-id.");
+
+  public static final SettingKey<Set<TransportSettings.Port>> ALLOW_PLAINTEXT =
+      add(TransportSettings.ALLOW_PLAINTEXT);
+  public static final SettingKey<Path> PROXY_SECRET_FILE = add(TransportSettings.PROXY_SECRET_FILE);
 
   public static final SettingKey<Path> CERT =
       optional("cert", "FILE", SettingValue::path, "TLS certificate (PEM) for client connections.");

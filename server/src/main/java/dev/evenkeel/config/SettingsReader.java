@@ -4,6 +4,7 @@ import static dev.evenkeel.config.SettingKeys.ADVERTISE;
 import static dev.evenkeel.config.SettingKeys.ALARM_WEBHOOK;
 import static dev.evenkeel.config.SettingKeys.ALERTMANAGER;
 import static dev.evenkeel.config.SettingKeys.ALLOW_ANONYMOUS;
+import static dev.evenkeel.config.SettingKeys.ALLOW_PLAINTEXT;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_BACKLOG_MAX;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_COMPARED;
@@ -53,6 +54,8 @@ import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
 import static dev.evenkeel.config.SettingKeys.LOG_LEVEL;
 import static dev.evenkeel.config.SettingKeys.MEMORY;
 import static dev.evenkeel.config.SettingKeys.METRICS_TABLES_MAX;
+import static dev.evenkeel.config.SettingKeys.MONITORING_KEY_ID;
+import static dev.evenkeel.config.SettingKeys.MONITORING_KEY_SECRET_FILE;
 import static dev.evenkeel.config.SettingKeys.NODE;
 import static dev.evenkeel.config.SettingKeys.NODES;
 import static dev.evenkeel.config.SettingKeys.NODE_CA;
@@ -66,6 +69,7 @@ import static dev.evenkeel.config.SettingKeys.PARTITIONS;
 import static dev.evenkeel.config.SettingKeys.PARTITION_MAX;
 import static dev.evenkeel.config.SettingKeys.PORT;
 import static dev.evenkeel.config.SettingKeys.PRIVATE_MONITORING;
+import static dev.evenkeel.config.SettingKeys.PROXY_SECRET_FILE;
 import static dev.evenkeel.config.SettingKeys.READY_FILE;
 import static dev.evenkeel.config.SettingKeys.REBUILD_AFTER;
 import static dev.evenkeel.config.SettingKeys.REGION;
@@ -252,17 +256,43 @@ public final class SettingsReader {
       rejectIfSet(List.of(ALLOW_ANONYMOUS), SINGLE_PROCESS_ONLY);
     }
     @Nullable Path auditLog = isSet(AUDIT_LOG) ? get(AUDIT_LOG) : null;
-    if (!isSet(INITIAL_KEY_ID)) {
+    if (isSet(INITIAL_KEY_ID)) {
+      rejectIfSet(List.of(ALLOW_ANONYMOUS), " cannot be used with --initial-key-id");
+    } else {
       rejectIfSet(
           List.of(INITIAL_KEY_SECRET, INITIAL_KEY_SECRET_FILE), " requires --initial-key-id");
-      return new AccessSettings(get(ALLOW_ANONYMOUS), null, get(PRIVATE_MONITORING), auditLog);
     }
-    rejectIfSet(List.of(ALLOW_ANONYMOUS), " cannot be used with --initial-key-id");
     return new AccessSettings(
-        false,
-        new AccessSettings.InitialKey(get(INITIAL_KEY_ID), initialSecret()),
+        get(ALLOW_ANONYMOUS),
+        isSet(INITIAL_KEY_ID)
+            ? new AccessSettings.InitialKey(get(INITIAL_KEY_ID), initialSecret())
+            : null,
+        monitoringKey(),
         get(PRIVATE_MONITORING),
-        auditLog);
+        auditLog,
+        new TransportSettings(get(ALLOW_PLAINTEXT), proxySecrets()));
+  }
+
+  private AccessSettings.@Nullable InitialKey monitoringKey() throws CommandException {
+    List<SettingKey<?>> keys = List.of(MONITORING_KEY_ID, MONITORING_KEY_SECRET_FILE);
+    if (keys.stream().noneMatch(this::isSet)) {
+      return null;
+    }
+    require(keys, "--monitoring-key-id and --monitoring-key-secret-file must be used together");
+    return new AccessSettings.InitialKey(
+        get(MONITORING_KEY_ID), secretIn(MONITORING_KEY_SECRET_FILE));
+  }
+
+  /// The file has a second line while the secret is being replaced.
+  private List<String> proxySecrets() throws CommandException {
+    if (!isSet(PROXY_SECRET_FILE)) {
+      return List.of();
+    }
+    List<String> secrets = List.of(secretIn(PROXY_SECRET_FILE).split("\\s+", -1));
+    if (!secrets.stream().allMatch(secret -> secret.matches("[!-~]{16,128}"))) {
+      throw error(PROXY_SECRET_FILE, ": each line must have 16 to 128 visible ASCII characters");
+    }
+    return secrets;
   }
 
   private ProtectionSettings protection(
@@ -363,11 +393,15 @@ public final class SettingsReader {
     if (isSet(INITIAL_KEY_SECRET)) {
       return get(INITIAL_KEY_SECRET);
     }
-    Path path = get(INITIAL_KEY_SECRET_FILE);
+    return secretIn(INITIAL_KEY_SECRET_FILE);
+  }
+
+  private String secretIn(SettingKey<Path> key) throws CommandException {
+    Path path = get(key);
     try {
       return Files.readString(path).strip();
     } catch (IOException _) {
-      throw error(INITIAL_KEY_SECRET_FILE, ": " + path + " is not a readable UTF-8 text file");
+      throw error(key, ": " + path + " is not a readable UTF-8 text file");
     }
   }
 

@@ -75,14 +75,10 @@ final class AccessRules {
             AccessKeys.areLostIn(directory.resolve(DataDirectory.KEYS)),
             !keys.all().isEmpty(),
             isRestoring);
-    AccessSettings.@Nullable InitialKey initial = rules.initialKey();
-    if (initial != null) {
-      try {
-        AccessKeys.validate(initial.id(), initial.secret());
-      } catch (IllegalArgumentException e) {
-        throw CommandException.usage("invalid initial access key: " + e.getMessage());
-      }
-    } else if (rules.requiresKeys()
+    validate(rules.initialKey(), "initial");
+    validate(settings.access().monitoringKey(), "monitoring");
+    if (rules.initialKey() == null
+        && rules.requiresKeys()
         && !rules.restoresKeys
         && (settings.isRouterOnly()
             || !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS), keys))) {
@@ -95,7 +91,23 @@ final class AccessRules {
           System.Logger.Level.INFO,
           "no access keys yet; the endpoint stays closed until they arrive from the cluster");
     }
+    PlaintextRule.check(
+        settings,
+        bind,
+        settings.access().allowsAnonymous()
+            && !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS), keys));
     return rules;
+  }
+
+  private static void validate(AccessSettings.@Nullable InitialKey key, String kind)
+      throws CommandException {
+    try {
+      if (key != null) {
+        AccessKeys.validate(key.id(), key.secret());
+      }
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage("invalid " + kind + " access key: " + e.getMessage());
+    }
   }
 
   /// Whether requests must be signed even if there are no keys.
@@ -145,6 +157,13 @@ final class AccessRules {
     }
     if (keys.isEmpty() && requiresKeys()) {
       throw missingKeys();
+    }
+    AccessSettings.@Nullable InitialKey monitoring = settings.access().monitoringKey();
+    if (monitoring != null
+        && !settings.isRouterOnly()
+        && keys.addForMonitoring(monitoring.id(), monitoring.secret())) {
+      LOGGER.log(System.Logger.Level.INFO, "added the monitoring access key {0}", monitoring.id());
+      topology.keysChanged();
     }
     if (keys.isEmpty() && settings.access().isMonitoringPrivate()) {
       LOGGER.log(

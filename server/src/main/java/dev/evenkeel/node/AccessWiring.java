@@ -67,11 +67,20 @@ final class AccessWiring {
             settings.usesDisk()
                 ? directory.resolve("audit.log")
                 : Path.of(settings.isRouterOnly() ? "stderr" : "off"));
+    return sink(place);
+  }
+
+  private static @Nullable Consumer<String> sink(Path place) throws CommandException {
     return switch (place.toString()) {
       case "off" -> null;
       case "stderr" -> System.err::println;
       default -> auditFile(place.toAbsolutePath());
     };
+  }
+
+  /// Fails if the setting names a file that cannot be written.
+  static void checkAuditLog(Path place) throws CommandException {
+    var _ = sink(place);
   }
 
   private static Consumer<String> auditFile(Path file) throws CommandException {

@@ -8,7 +8,6 @@ import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.startup.StartSequence;
-import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.testing.TestSession;
@@ -26,6 +25,7 @@ import dev.evenkeel.frontend.http.HttpEndpoint;
 import dev.evenkeel.frontend.http.HttpOptions;
 import dev.evenkeel.frontend.http.NodeState;
 import dev.evenkeel.frontend.http.Starting;
+import dev.evenkeel.frontend.http.TrustedProxies;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.diagnostics.Diagnostics;
 import dev.evenkeel.node.directory.DataDirectory;
@@ -551,7 +551,7 @@ final class Node implements Launcher.Running {
                 archive,
                 Buckets.open(settings.buckets(), lifecycle),
                 encryption.openSources(lifecycle)),
-        new EncryptionStatus.Options(encrypted, settings.protection().hasEncryptedVolumes()),
+        encryption.status(encrypted),
         opened.affiliation(),
         settings.tablesMax(),
         new ScrubOptions(
@@ -615,6 +615,7 @@ final class Node implements Launcher.Running {
         .withTls(tls)
         .withRootStatus(settings.testing().rootStatus())
         .withOrigins(new AllowedOrigins(settings.corsOrigins()))
+        .withProxies(new TrustedProxies(settings.access().transport().proxySecrets()))
         .withLimits(FileDescriptorLimit.fit(options.limits()))
         .withTimeouts(options.timeouts().withDrain(DRAIN_TIMEOUT));
   }

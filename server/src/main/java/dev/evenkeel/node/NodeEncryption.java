@@ -6,6 +6,8 @@ import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.RestoreSource;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.status.EncryptionStatus;
+import dev.evenkeel.control.status.EncryptionStatus.Storage;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.platform.encryption.EncryptedStore;
@@ -118,6 +120,17 @@ final class NodeEncryption implements EncryptedStore.Keys {
 
   EncryptedStore wrap(ObjectStore archive) {
     return new EncryptedStore(archive, this, RealEnvironment.CLOCK);
+  }
+
+  EncryptionStatus.Options status(@Nullable EncryptedStore archive) {
+    return new EncryptionStatus.Options(
+        archive,
+        settings.protection().hasEncryptedVolumes(),
+        settings.inMemory()
+            ? Storage.MEMORY
+            : settings.isArchiveConfigured()
+                ? Storage.DATA_DIRECTORY_AND_ARCHIVE
+                : Storage.DATA_DIRECTORY);
   }
 
   /// Opens the archives that restores may read. Their key file is read at each use, so it is needed

@@ -15,6 +15,7 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.JsonLines;
+import dev.evenkeel.platform.telemetry.LogLevel;
 import dev.evenkeel.platform.telemetry.Logs;
 import dev.evenkeel.platform.telemetry.RecentLogs;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -49,6 +50,13 @@ public final class NodeLauncher implements Launcher {
         ? ResettableServer.open(
             settings, (own, server, stop) -> openNodes(own, address, server, stop), stoppable)
         : openNodes(settings, address, null, stoppable);
+  }
+
+  @Override
+  public List<String> check(Settings settings) throws CommandException {
+    Logs.toStandardError(new JsonLines(), LogLevel.ERROR);
+    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+    return StartCheck.obstacles(settings, resolve(settings.bind()), RealEnvironment.heap());
   }
 
   private static Running openNodes(

@@ -74,6 +74,7 @@ import dev.evenkeel.frontend.api.item.ItemOperations;
 import dev.evenkeel.frontend.api.item.ItemService;
 import dev.evenkeel.frontend.api.replica.ReplicaAutoScaling;
 import dev.evenkeel.frontend.api.scaling.ScalingOperations;
+import dev.evenkeel.frontend.api.schema.EncryptionRules;
 import dev.evenkeel.frontend.api.statement.StatementOperations;
 import dev.evenkeel.frontend.api.stream.StreamOperations;
 import dev.evenkeel.frontend.api.table.DescribeKey;
@@ -426,7 +427,8 @@ final class Wiring {
                 catalogue,
                 isMultiProcess ? refresher::latestPosition : () -> {})),
         live.partitions(),
-        testing.imitation());
+        testing.imitation(),
+        new EncryptionRules(options.endpoint().requiresAccessKey(), options.encryption()::gaps));
   }
 
   private GlobalWiring startGlobalTables(TableService tables, TableAdmission admission) {

@@ -80,7 +80,7 @@ class SettingsReaderTest {
                     null,
                     Duration.ofMillis(100),
                     LogLevel.INFO),
-                new AccessSettings(false, null, false, null),
+                new AccessSettings(false, null, null, false, null, TransportSettings.DEFAULT),
                 ProtectionSettings.NONE,
                 new TestSettings(List.of(), Map.of(), false, 200, false, false, 0),
                 List.of(),

@@ -245,7 +245,8 @@ public final class DatabaseBuilder {
         Duration.ZERO,
         capacity,
         archive,
-        new EncryptionStatus.Options(encrypted, false),
+        new EncryptionStatus.Options(
+            encrypted, false, EncryptionStatus.Storage.DATA_DIRECTORY_AND_ARCHIVE),
         affiliation,
         Limits.TABLES_MAX,
         scrub,

@@ -23,6 +23,49 @@ import org.junit.jupiter.api.io.TempDir;
 /// Enables encryption on a real node that already has data, and then takes its keys away.
 @Tag("extended")
 class EncryptionTest {
+  private static final String SSE = ",'SSESpecification':{'Enabled':true}";
+
+  @Test
+  void aTableReportsEncryptionOnlyIfTheArchiveAndTheVolumesHaveIt(@TempDir Path root)
+      throws Exception {
+    Path data = root.resolve("data");
+    String keys = "encryption-keys=" + Files.write(root.resolve("keys"), TestKeys.upTo(1).toFile());
+    try (KeyedNode node = new KeyedNode(data, "zones=1", keys, "encrypted-volumes=true")) {
+      node.root().createTable("earlier", SSE).ok();
+    }
+    try (KeyedNode node = new KeyedNode(data, "zones=1", keys)) {
+      AccessClient client = node.root();
+      client.createTable("plain", "").ok();
+      for (AccessClient.Result rejected :
+          List.of(
+              client.createTable("later", SSE),
+              client.call("UpdateTable", "{'TableName':'plain'" + SSE + "}"),
+              restore(client, "plain", ",'SSESpecificationOverride':{'Enabled':true}"))) {
+        assertThat(rejected.code()).isEqualTo("ValidationException");
+        assertThat(rejected.body()).contains("--encrypted-volumes").doesNotContain("active key");
+      }
+
+      assertThat(client.createTable("earlier", SSE).code()).isEqualTo("ResourceInUseException");
+      assertThat(restore(client, "earlier", "").ok().get("SSEType")).isEqualTo("KMS");
+      assertThat(node.run(client, "status", "--text").text())
+          .contains("reports encryption, but the volumes");
+    }
+  }
+
+  private static AccessClient.Result restore(AccessClient client, String table, String more) {
+    String backup =
+        "'BackupArn':'%s'"
+            .formatted(
+                client
+                    .call("CreateBackup", "{'TableName':'" + table + "','BackupName':'once'}")
+                    .get("BackupArn"));
+    Await.until(
+        "the backup",
+        () -> client.call("DescribeBackup", "{" + backup + "}").body().contains("AVAILABLE"));
+    return client.call(
+        "RestoreTableFromBackup", "{'TargetTableName':'restored'," + backup + more + "}");
+  }
+
   @Test
   void encryptionBeginsWithoutARestartAndAMissingKeyChangesNothing(@TempDir Path root)
       throws Exception {
@@ -32,9 +75,8 @@ class EncryptionTest {
     String archive = "archive=file:" + root.resolve("archive");
     String id = TestKeys.key(1).id();
     try (KeyedNode node = new KeyedNode(data, "zones=1", archive, "encryption-keys=" + keys)) {
-      node.root().createTable("orders", ",'SSESpecification':{'Enabled':true}");
-      assertThat(node.run(node.root(), "status", "--text").text())
-          .contains("orders reports encryption, but the archive has no active key");
+      assertThat(node.root().createTable("orders", SSE).body())
+          .contains("ValidationException", "the archive has no active key", "--encrypted-volumes");
       assertThat(node.run(node.root(), "encryption", "activate", keys.toString()).status())
           .isZero();
       Await.until(

@@ -72,7 +72,9 @@ class FirstAccessTest {
   private Settings settings(String... more) {
     return SettingsFixture.of(
         directory.resolve("data"),
-        Stream.concat(Stream.of("bind=0.0.0.0", "in-memory=true"), Stream.of(more))
+        Stream.concat(
+                Stream.of("bind=0.0.0.0", "allow-plaintext=clients", "in-memory=true"),
+                Stream.of(more))
             .toArray(String[]::new));
   }
 

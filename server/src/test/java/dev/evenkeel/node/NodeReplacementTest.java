@@ -8,7 +8,6 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.platform.runtime.ReservedPort;
-import dev.evenkeel.platform.telemetry.CapturedWarnings;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -54,14 +53,9 @@ class NodeReplacementTest {
   @Test
   void replacementRequiresTheClustersKeyFromItsFirstRequest() throws Exception {
     AccessKey key = new NodeLauncher().accessKeys(settings(1, "node-1", LOOPBACK, null)).add();
-    try (CapturedWarnings warnings = CapturedWarnings.ofPackage(Node.class)) {
-      bootstrapAndLoseNode3();
-      assertThat(warnings.messages()).noneMatch(message -> message.contains("without TLS"));
-      InetSocketAddress listen =
-          new InetSocketAddress(WILDCARD, peers.lastEntry().getValue().port());
-      running.add(new NodeLauncher().start(settings(3, "empty", WILDCARD, listen), _ -> {}));
-      assertThat(warnings.messages()).anyMatch(message -> message.contains("without TLS"));
-    }
+    bootstrapAndLoseNode3();
+    InetSocketAddress listen = new InetSocketAddress(WILDCARD, peers.lastEntry().getValue().port());
+    running.add(new NodeLauncher().start(settings(3, "empty", WILDCARD, listen), _ -> {}));
     String endpoint = "http://127.0.0.1:" + running.getLast().address().getPort();
     Shell shell = new Shell();
     assertThat(shell.run("tables", "--endpoint", endpoint)).isEqualTo(1);
@@ -103,6 +97,7 @@ class NodeReplacementTest {
     return SettingsFixture.of(
         directory.resolve(name),
         "bind=" + bind,
+        "allow-plaintext=clients,nodes",
         "partitions=1",
         "node=" + node,
         SettingsFixture.nodes(peers),

@@ -24,7 +24,12 @@ class OneEndpointTest {
   @BeforeAll
   static void start(@TempDir Path directory, @TempDir Path exports) throws Exception {
     bucket = exports;
-    node = new KeyedNode(directory, "regions=east,west", "buckets=exports=file:" + bucket);
+    node =
+        new KeyedNode(
+            directory,
+            "regions=east,west",
+            "buckets=exports=file:" + bucket,
+            "encrypted-volumes=true");
     east = node.root().in("east");
     west = east.in("west");
   }

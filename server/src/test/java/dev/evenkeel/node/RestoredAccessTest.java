@@ -112,7 +112,13 @@ class RestoredAccessTest {
     String keys = keyFile(TestKeys.upTo(1));
     loseCluster(keys);
     Settings settings =
-        SettingsFixture.of(root.resolve("new"), "zones=1", "bind=0.0.0.0", archive(), keys);
+        SettingsFixture.of(
+            root.resolve("new"),
+            "zones=1",
+            "bind=0.0.0.0",
+            "allow-plaintext=clients",
+            archive(),
+            keys);
 
     new NodeLauncher().prepareRestore(settings, null, "", null);
     try (Launcher.Running node = new NodeLauncher().start(settings, _ -> {})) {

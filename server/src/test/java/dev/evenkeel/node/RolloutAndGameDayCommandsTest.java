@@ -22,14 +22,15 @@ class RolloutAndGameDayCommandsTest extends NodeCommands {
       quoteCharacter = '"',
       textBlock =
           """
-          rollout --to 2 --restart true                          | 2 | pass --from, --to and --restart
-          rollout --from 2 --to 2 --restart true                 | 2 | are both '2'
-          rollout --from 1 --to 2 --restart true --bake 0        | 2 | at least 1s
-          rollout --from 1 --to 2 --restart true --bake 10       | 2 | a duration such as
-          rollout --from 1 --to 2 --restart true --max-slowdown NaN | 2 | must be above 1
-          rollout --from 1 --to 2 --restart true --router db     | 2 | --router
-          rollout --from 1 --to 2 --restart true --node-url 1=db | 2 | --node-url
-          rollout --from 1 --to 2 --restart true                 | 1 | single-process mode
+          rollout --to 2 --check true --restart true                          | 2 | pass --from, --to, --check and --restart
+          rollout --from 1 --to 2 --restart true                 | 2 | --check and --restart
+          rollout --from 2 --to 2 --check true --restart true                 | 2 | are both '2'
+          rollout --from 1 --to 2 --check true --restart true --bake 0        | 2 | at least 1s
+          rollout --from 1 --to 2 --check true --restart true --bake 10       | 2 | a duration such as
+          rollout --from 1 --to 2 --check true --restart true --max-slowdown NaN | 2 | must be above 1
+          rollout --from 1 --to 2 --check true --restart true --router db     | 2 | --router
+          rollout --from 1 --to 2 --check true --restart true --node-url 1=db | 2 | --node-url
+          rollout --from 1 --to 2 --check true --restart true                 | 1 | single-process mode
           rollout status                                         | 1 | no rollout found
           rollout pause                                          | 1 | no rollout found
           rollout resume                                         | 1 | no rollout found
@@ -71,6 +72,8 @@ class RolloutAndGameDayCommandsTest extends NodeCommands {
                 "1",
                 "--to",
                 "2",
+                "--check",
+                "true",
                 "--restart",
                 "true",
                 "--state",

@@ -16,9 +16,33 @@ public final class EncryptionStatus {
   private final BooleanSupplier hasAccessKeys;
   private final TableSelection claiming;
 
+  /// Where a cluster keeps its items.
+  public enum Storage {
+    MEMORY,
+    /// The archive is inside the data directory too.
+    DATA_DIRECTORY,
+    DATA_DIRECTORY_AND_ARCHIVE
+  }
+
   /// @param archive null if the process has no archive
   /// @param hasEncryptedVolumes what the operator has declared
-  public record Options(@Nullable EncryptedStore archive, boolean hasEncryptedVolumes) {
+  public record Options(
+      @Nullable EncryptedStore archive, boolean hasEncryptedVolumes, Storage storage) {
+    /// Describes where items are stored in plain form, or returns an empty string.
+    public String gaps() {
+      if (storage == Storage.MEMORY) {
+        return "";
+      }
+      List<String> gaps = new ArrayList<>();
+      if (storage == Storage.DATA_DIRECTORY_AND_ARCHIVE && writingKey().isEmpty()) {
+        gaps.add("the archive has no active key (--encryption-keys)");
+      }
+      if (!hasEncryptedVolumes) {
+        gaps.add("the volumes are not declared as encrypted (--encrypted-volumes)");
+      }
+      return String.join(", and ", gaps);
+    }
+
     /// Returns the ID of the key for new objects, or an empty string if they are plain.
     public String writingKey() {
       @Nullable EncryptionKey key = archive == null ? null : archive.writingKey();
@@ -46,22 +70,16 @@ public final class EncryptionStatus {
         options.hasEncryptedVolumes,
         archive != null && archive.isPending()
             ? "encryption begins after 'evenkeel upgrade finalize'"
-            : warning(archive != null && key.isEmpty()));
+            : warning());
   }
 
-  private String warning(boolean isArchivePlain) {
-    List<String> gaps = new ArrayList<>();
-    if (isArchivePlain) {
-      gaps.add("the archive has no active key (--encryption-keys)");
-    }
-    if (!options.hasEncryptedVolumes) {
-      gaps.add("the volumes are not declared as encrypted (--encrypted-volumes)");
-    }
+  /// No request can create such a table, but a restore, another region or an earlier release can.
+  private String warning() {
+    String gaps = options.gaps();
     return claiming.tables().stream()
         .filter(_ -> !gaps.isEmpty() && hasAccessKeys.getAsBoolean())
         .findFirst()
-        .map(table ->
-            "table " + table.name() + " reports encryption, but " + String.join(", and ", gaps))
+        .map(table -> "table " + table.name() + " reports encryption, but " + gaps)
         .orElse("");
   }
 }

@@ -89,21 +89,35 @@ public final class Authorizer {
 
   /// @throws ApiException an AccessDeniedException unless the access is allowed
   public void require(Origin origin, Access access) {
-    Decision decision = Decision.of(origin.principal(), access);
-    if (!decision.isAllowed()) {
-      ApiException denial =
-          ApiException.of(
-              ApiException.Kind.ACCESS_DENIED, decision.message(origin.principal(), access));
+    try {
+      Decision decision = Decision.of(origin.principal(), access);
+      if (!decision.isAllowed()) {
+        throw ApiException.of(
+            ApiException.Kind.ACCESS_DENIED, decision.message(origin.principal(), access));
+      }
+    } catch (ApiException denial) {
       audit.denial(origin, access.action(), access.resource(), denial);
       throw denial;
     }
+  }
+
+  /// A proxy's own address could pass an `Allow`, and no address could pass a `Deny`. A policy that
+  /// needs an unknown address therefore denies the request.
+  private static List<String> sourceIp(Origin origin) {
+    if (!origin.isVerified()) {
+      throw ApiException.of(
+          ApiException.Kind.ACCESS_DENIED,
+          "A policy depends on aws:SourceIp, but the request's Evenkeel-Client header is not valid."
+              + " Pass the load balancer's secret to this server with --proxy-secret-file.");
+    }
+    return origin.address() == null ? List.of() : List.of(origin.address());
   }
 
   /// Returns the condition keys that every request has.
   public Context context(Origin origin) {
     return key ->
         switch (key.kind()) {
-          case SOURCE_IP -> origin.address() == null ? List.of() : List.of(origin.address());
+          case SOURCE_IP -> sourceIp(origin);
           case SECURE_TRANSPORT -> List.of(Boolean.toString(origin.isSecure()));
           case CURRENT_TIME ->
               List.of(Instant.ofEpochSecond(clock.wallMillis() / 1_000).toString());

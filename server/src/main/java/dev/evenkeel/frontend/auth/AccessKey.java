@@ -15,6 +15,9 @@ public record AccessKey(String id, String secret, Instant created, @Nullable Gra
   /// @param policy the name of a built-in policy
   /// @param tables the tables to which the policy is restricted, or none
   public record Grant(String policy, List<String> tables) {
+    public static final Grant MONITORING =
+        new Grant(BuiltInPolicy.MONITORING.policyName(), List.of());
+
     /// Parses the result of [#toString].
     static Grant parse(String text) {
       List<String> parts = List.of(text.split(",", -1));

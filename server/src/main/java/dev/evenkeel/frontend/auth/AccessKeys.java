@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.auth;
 
 import dev.evenkeel.cluster.catalogue.RemovedKeys;
-import dev.evenkeel.frontend.policy.BuiltInPolicy;
 import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.environment.Clock;
@@ -165,13 +164,24 @@ public final class AccessKeys {
             : all.with(key, EARLIEST_MILLIS));
   }
 
+  /// Adds a key with the `monitoring` policy, unless its ID is or was in use, and returns whether
+  /// it did. It is never the first key, which would close the server to its administrators.
+  ///
+  /// @throws IllegalArgumentException see [#validate]
+  public boolean addForMonitoring(String id, String secret) throws IOException {
+    validate(id, secret);
+    AccessKey key = create(id, secret, AccessKey.Grant.MONITORING);
+    return change(
+        all -> isEmpty() || all.changes().containsKey(id) ? all : all.with(key, EARLIEST_MILLIS));
+  }
+
   /// The built-in canary signs with a cluster secret if there is no root key, hence the grant.
   void addClusterSecret(String idPrefix) throws IOException {
     AccessKey key =
         create(
             idPrefix + random(ID_ALPHABET, ID_CHARS),
             random(SECRET_ALPHABET, SECRET_CHARS),
-            new AccessKey.Grant(BuiltInPolicy.MONITORING.policyName(), List.of()));
+            AccessKey.Grant.MONITORING);
     change(all -> all.with(key, clock.wallMillis()));
   }
 

@@ -10,8 +10,10 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.util.AsciiString;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,6 +40,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
   /// A client that stays silent this long after draining starts is assumed to have no request in
   /// transit.
   private static final Duration QUIET = Duration.ofMillis(200);
+
+  private static final AsciiString PROXY_HEADER = AsciiString.cached(TrustedProxies.HEADER);
 
   private final EventLoopState loop;
   private final RequestAggregator aggregator;
@@ -421,21 +425,24 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return inputEnded;
   }
 
-  /// Whether the channel is still active. Thread-safe. Returns the origin of a request that has not
-  /// been authenticated.
-  Origin origin() {
+  /// Returns the origin of a request that has not been authenticated.
+  Origin origin(HttpHeaders headers) {
+    HttpOptions options = loop.service().options();
     if (origin == null) {
       origin =
           new Origin(
               Principal.UNSIGNED,
               context().channel().remoteAddress() instanceof InetSocketAddress peer
-                  ? peer.getAddress().getHostAddress().split("%", -1)[0]
+                  ? TrustedProxies.text(peer.getAddress())
                   : null,
-              loop.service().options().tls() != null);
+              options.tls() != null);
     }
-    return origin;
+    return headers.contains(PROXY_HEADER)
+        ? options.proxies().resolve(origin, headers.getAll(PROXY_HEADER))
+        : origin;
   }
 
+  /// Whether the channel is still active. Thread-safe.
   boolean isOpen() {
     return context().channel().isActive();
   }

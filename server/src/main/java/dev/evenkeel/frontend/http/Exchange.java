@@ -87,8 +87,8 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
 
   Exchange(Connection connection, HttpRequest request) {
     this.connection = connection;
-    origin = connection.origin();
     HttpHeaders headers = request.headers();
+    origin = connection.origin(headers);
     bodyless = request.method().equals(HttpMethod.HEAD);
     acceptEncoding = headers.get(HttpHeaderNames.ACCEPT_ENCODING);
     @Nullable String parent = headers.get(TRACEPARENT);

@@ -23,7 +23,8 @@ public record HttpOptions(
     HttpTimeouts timeouts,
     @Nullable Supplier<SslContext> tls,
     AllowedOrigins origins,
-    int rootStatus) {
+    int rootStatus,
+    TrustedProxies proxies) {
   public static HttpOptions of(InetSocketAddress bind, String region) {
     int loops = Runtime.getRuntime().availableProcessors();
     return new HttpOptions(
@@ -35,41 +36,92 @@ public record HttpOptions(
         HttpTimeouts.defaults(),
         null,
         AllowedOrigins.LOOPBACK_ONLY,
-        200);
+        200,
+        TrustedProxies.NONE);
   }
 
   public HttpOptions withEventLoops(int loops) {
     return new HttpOptions(
-        bind, region, loops, nativeTransport, limits, timeouts, tls, origins, rootStatus);
+        bind, region, loops, nativeTransport, limits, timeouts, tls, origins, rootStatus, proxies);
   }
 
   public HttpOptions withNativeTransport(boolean enabled) {
     return new HttpOptions(
-        bind, region, eventLoops, enabled, limits, timeouts, tls, origins, rootStatus);
+        bind, region, eventLoops, enabled, limits, timeouts, tls, origins, rootStatus, proxies);
   }
 
   public HttpOptions withLimits(HttpLimits changed) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, changed, timeouts, tls, origins, rootStatus);
+        bind,
+        region,
+        eventLoops,
+        nativeTransport,
+        changed,
+        timeouts,
+        tls,
+        origins,
+        rootStatus,
+        proxies);
   }
 
   public HttpOptions withTimeouts(HttpTimeouts changed) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, limits, changed, tls, origins, rootStatus);
+        bind,
+        region,
+        eventLoops,
+        nativeTransport,
+        limits,
+        changed,
+        tls,
+        origins,
+        rootStatus,
+        proxies);
   }
 
   public HttpOptions withTls(@Nullable Supplier<SslContext> contexts) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, limits, timeouts, contexts, origins, rootStatus);
+        bind,
+        region,
+        eventLoops,
+        nativeTransport,
+        limits,
+        timeouts,
+        contexts,
+        origins,
+        rootStatus,
+        proxies);
   }
 
   public HttpOptions withOrigins(AllowedOrigins allowed) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, limits, timeouts, tls, allowed, rootStatus);
+        bind,
+        region,
+        eventLoops,
+        nativeTransport,
+        limits,
+        timeouts,
+        tls,
+        allowed,
+        rootStatus,
+        proxies);
   }
 
   public HttpOptions withRootStatus(int status) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, limits, timeouts, tls, origins, status);
+        bind, region, eventLoops, nativeTransport, limits, timeouts, tls, origins, status, proxies);
+  }
+
+  public HttpOptions withProxies(TrustedProxies trusted) {
+    return new HttpOptions(
+        bind,
+        region,
+        eventLoops,
+        nativeTransport,
+        limits,
+        timeouts,
+        tls,
+        origins,
+        rootStatus,
+        trusted);
   }
 }

@@ -169,11 +169,14 @@ public final class Diagnostics {
   }
 
   private Redactor redactor() {
+    AccessSettings access = settings.access();
     return new Redactor(
-        Stream.concat(
-            Stream.concat(keys.list().stream(), keys.clusterSecrets().stream())
-                .map(AccessKey::secret),
-            Stream.ofNullable(settings.access().initialKey())
-                .map(AccessSettings.InitialKey::secret)));
+        Stream.of(
+                keys.list().stream().map(AccessKey::secret),
+                keys.clusterSecrets().stream().map(AccessKey::secret),
+                Stream.ofNullable(access.initialKey()).map(AccessSettings.InitialKey::secret),
+                Stream.ofNullable(access.monitoringKey()).map(AccessSettings.InitialKey::secret),
+                access.transport().proxySecrets().stream())
+            .flatMap(secrets -> secrets));
   }
 }

@@ -8,21 +8,37 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.startup.Place;
 import dev.evenkeel.control.startup.StartDecision;
 import dev.evenkeel.control.startup.StartSequence;
-import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Begins the [StartSequence] on a real data directory, with the node's settings.
 public record DirectoryStart(DataDirectory directory, Settings settings) {
   public StartDecision decide() throws IOException {
-    return StartDecision.read(disk(), place(), roster());
+    return decide(directory.path(), settings);
+  }
+
+  private static StartDecision decide(Path path, Settings settings) throws IOException {
+    return StartDecision.read(
+        RealEnvironment.diskAt(path), place(settings), roster(path, settings));
+  }
+
+  /// Fails if an existing directory shows that the node must not start. Needs no lock.
+  public static void check(Settings settings) throws IOException, CommandException {
+    decide(DataDirectory.requireValid(settings.dataDirectory()), settings).requireStartable();
   }
 
   /// Fails without a change if the node must not start.
   public StartSequence begin(Consumer<String> stop) throws IOException {
-    return new StartSequence(disk(), place(), roster(), Thread::startVirtualThread, stop);
+    Path path = directory.path();
+    return new StartSequence(
+        RealEnvironment.diskAt(path),
+        place(settings),
+        roster(path, settings),
+        Thread::startVirtualThread,
+        stop);
   }
 
   /// Prepares the files after [#begin], and returns the restore that the node must begin, or null.
@@ -32,15 +48,11 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
     return restore;
   }
 
-  private Disk disk() throws IOException {
-    return RealEnvironment.diskAt(directory.path());
+  private static Roster roster(Path path, Settings settings) throws IOException {
+    return settings.member() == null ? Roster.NONE : new RosterFile(path).read();
   }
 
-  private Roster roster() throws IOException {
-    return settings.member() == null ? Roster.NONE : new RosterFile(directory.path()).read();
-  }
-
-  private @Nullable Place place() {
+  private static @Nullable Place place(Settings settings) {
     @Nullable MemberSettings member = settings.member();
     if (member == null) {
       return null;
@@ -49,11 +61,11 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
     return new Place(
         member.number(),
         new Roster.Location(self.zone(), self.host(), self.port()),
-        archive(),
+        archive(settings),
         member.nodes().keySet());
   }
 
-  private String archive() {
+  private static String archive(Settings settings) {
     if (!settings.isArchiveConfigured()) {
       return "none";
     }

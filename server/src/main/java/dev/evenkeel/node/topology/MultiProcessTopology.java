@@ -316,24 +316,19 @@ public final class MultiProcessTopology implements Topology {
   }
 
   private NetworkOptions network() {
-    InetSocketAddress bind = member.bindAddress();
-    if (member.tls() == null
-        && bind != null
-        && !bind.isUnresolved()
-        && !bind.getAddress().isLoopbackAddress()) {
-      LOGGER.log(
-          System.Logger.Level.WARNING,
-          "the node port "
-              + bind.getHostString()
-              + ":"
-              + bind.getPort()
-              + " is reachable beyond loopback without TLS: anyone who can connect to it can read and"
-              + " change all data and access keys; set --node-cert, --node-key and --node-ca");
-    }
-    return new NetworkOptions(member.number(), bind, this::socketAddress, tls());
+    return new NetworkOptions(
+        member.number(), member.bindAddress(), this::socketAddress, tls(member));
   }
 
-  private NetworkOptions.@Nullable TlsFiles tls() {
+  /// Fails if the node's certificate or its key is unusable. Changes nothing.
+  public static void checkCertificates(MemberSettings member) throws IOException {
+    NetworkOptions.@Nullable TlsFiles files = tls(member);
+    if (files != null) {
+      files.check(member.number());
+    }
+  }
+
+  private static NetworkOptions.@Nullable TlsFiles tls(MemberSettings member) {
     MemberSettings.Tls tls = member.tls();
     return tls == null
         ? null

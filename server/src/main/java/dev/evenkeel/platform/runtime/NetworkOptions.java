@@ -1,5 +1,6 @@
 package dev.evenkeel.platform.runtime;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.function.IntFunction;
@@ -26,5 +27,10 @@ public record NetworkOptions(
   /// @param certificate this node's certificate and its chain, in any order
   /// @param key the unencrypted private key; may be in the same file
   /// @param authority the CA that issues the nodes' certificates
-  public record TlsFiles(Path certificate, Path key, Path authority) {}
+  public record TlsFiles(Path certificate, Path key, Path authority) {
+    /// @throws IOException with a one-line message if the node could not use the files
+    public void check(int node) throws IOException {
+      var _ = NodeCertificates.read(this, node);
+    }
+  }
 }

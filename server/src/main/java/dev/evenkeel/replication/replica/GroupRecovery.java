@@ -103,6 +103,14 @@ public final class GroupRecovery implements LogReplay {
     return recovery;
   }
 
+  /// Counts the replicas that the store has. The log may add more.
+  public int storedReplicas() {
+    return (int)
+        groups.values().stream()
+            .filter(group -> group.stored != null && !isRemoved(group.stored))
+            .count();
+  }
+
   /// Returns the slot from which Paxos resumes: the applied slot, or the log's base if the replica
   /// has no state.
   private static long start(ReplicaState state) {

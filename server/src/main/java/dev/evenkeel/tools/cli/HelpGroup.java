@@ -47,7 +47,8 @@ record HelpGroup(String heading, String everyday, String others) {
               "Security",
               "cert key",
               "node-cert node-key node-ca initial-key-id initial-key-secret initial-key-secret-file"
-                  + " private-monitoring audit-log cors-origin"),
+                  + " private-monitoring monitoring-key-id monitoring-key-secret-file audit-log"
+                  + " cors-origin allow-plaintext proxy-secret-file"),
           new HelpGroup(
               "Backups",
               "archive",

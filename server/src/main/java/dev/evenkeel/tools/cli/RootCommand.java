@@ -148,7 +148,7 @@ public final class RootCommand implements Runnable {
 
   static Subcommands commands(Launcher launcher, CommandContext context) {
     Subcommands commands = new Subcommands(RootCommand::new);
-    commands.add("start", () -> new StartCommand(launcher, context));
+    commands.add("start", () -> StartCommand.of(launcher, context));
     commands.add("init", () -> InitCommand.line(launcher, context));
     commands.add("restore", () -> RestoreCommand.line(launcher, context));
     commands.add("recover", () -> new RecoverCommand(launcher, context));

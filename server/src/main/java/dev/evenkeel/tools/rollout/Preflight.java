@@ -8,7 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks whether a rollout can begin. Changes nothing.
-public record Preflight(Rollout.Context context, RolloutPlan plan) {
+public record Preflight(Rollout.Context context, RolloutPlan plan, StartCheck startCheck) {
+  /// Checks, beside a running process, that another version would start in its place.
+  @FunctionalInterface
+  public interface StartCheck {
+    /// @throws IOException if it would not, or if that is unknown
+    void run(Member member, String version) throws IOException, InterruptedException;
+  }
+
   /// Returns the reasons why the rollout must not begin.
   public List<String> obstacles() throws ClientException, InterruptedException {
     List<String> obstacles = new ArrayList<>();
@@ -21,6 +28,11 @@ public record Preflight(Rollout.Context context, RolloutPlan plan) {
         .ifPresent(page -> obstacles.add(page + "; resolve or silence it first"));
     for (Member member : plan.members()) {
       check(member).ifPresent(obstacles::add);
+      try {
+        startCheck.run(member, plan.to());
+      } catch (IOException e) {
+        obstacles.add("the check command for " + member + " " + e.getMessage());
+      }
     }
     new Probes(context.cluster(), context.timing(), plan)
         .foreignTables()

@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.SharedSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
+import dev.evenkeel.frontend.api.schema.EncryptionRules;
 import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.ReplicaChanges;
 import dev.evenkeel.frontend.api.table.TableOperations;
@@ -74,7 +75,8 @@ public final class TestTables {
           statistics,
           (_, _, _) -> false,
           () -> 1,
-          Imitation.NONE);
+          Imitation.NONE,
+          new EncryptionRules(() -> false, () -> ""));
 
   final List<Operation> all =
       Stream.of(

@@ -75,6 +75,24 @@ class RolloutTest {
   }
 
   @Test
+  void aVersionThatWouldNotStartOnOneNodeIsAnObstacle() {
+    SimulatedRollout rollout =
+        new SimulatedRollout(calls) {
+          @Override
+          void check(Member member, String version) throws IOException {
+            if (member.node() == 3 && version.equals(NEW)) {
+              throw new IOException("exited with status 1");
+            }
+          }
+        };
+
+    assertThat(rollout.plan(router, BAKE))
+        .singleElement()
+        .asString()
+        .matches("the check command for node 3.* exited with status 1");
+  }
+
+  @Test
   void upgradesOneNodeThenItsZoneThenTheOtherZones() throws Exception {
     int added = region.join("a").number();
     awaitHealthy();

@@ -95,12 +95,17 @@ class SimulatedRollout implements Rollout.Machine, Transport {
               RolloutPlan.stages(cluster.nodes(urls), List.of()));
       saved =
           new SavedRollout(Canaries.url(endpoint.number()), "", "", plan, Progress.START).toJson();
-      return new Preflight(context(), plan).obstacles();
+      return new Preflight(context(), plan, this::check).obstacles();
     } catch (ClientException e) {
       return List.of(e.toString());
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
+  }
+
+  /// Fails if the version would not start in place of the process.
+  void check(Member member, String version) throws IOException {
+    log.add("checked " + member + " with " + version);
   }
 
   /// Runs the rollout from its state file, and again after every crash.

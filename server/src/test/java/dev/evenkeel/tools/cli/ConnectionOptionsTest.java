@@ -66,7 +66,7 @@ class ConnectionOptionsTest {
           "import",
           "places -",
           "rollout",
-          "--from 1 --to 2 --restart true --dry-run",
+          "--from 1 --to 2 --check true --restart true --dry-run",
           "gameday",
           "crash --fault-command true",
           "backup schedule",

@@ -59,6 +59,11 @@ public final class FakeLauncher implements Launcher {
   }
 
   @Override
+  public List<String> check(Settings settings) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public boolean dump(List<Path> directories, Path output, Consumer<String> report) {
     return true;
   }

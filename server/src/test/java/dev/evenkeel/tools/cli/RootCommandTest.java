@@ -68,6 +68,11 @@ class RootCommandTest {
     assertThat(listed(COMMAND)).isEqualTo(names(HelpGroup.COMMANDS, true));
   }
 
+  private static List<String> optionsOfStart(boolean isComplete) {
+    return Stream.concat(Stream.of("check"), names(HelpGroup.SETTINGS, isComplete).stream())
+        .toList();
+  }
+
   @Test
   void everySettingBelongsToOneGroup() {
     assertThat(names(HelpGroup.SETTINGS, true))
@@ -76,7 +81,7 @@ class RootCommandTest {
                 .map(SettingKey::name)
                 .toList());
     run("help", "all", "start");
-    assertThat(listed(OPTION)).isEqualTo(names(HelpGroup.SETTINGS, true));
+    assertThat(listed(OPTION)).isEqualTo(optionsOfStart(true));
   }
 
   @Test
@@ -89,7 +94,7 @@ class RootCommandTest {
     assertThat(out().lines()).hasSizeLessThan(55).allMatch(line -> line.length() <= 80);
 
     run("start", "--help");
-    assertThat(listed(OPTION)).isEqualTo(names(HelpGroup.SETTINGS, false));
+    assertThat(listed(OPTION)).isEqualTo(optionsOfStart(false));
     assertThat(out())
         .contains("\nServer:\n      --port", "'evenkeel help all start'")
         .doesNotContain("--short-retention");

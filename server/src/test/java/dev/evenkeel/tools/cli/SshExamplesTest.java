@@ -43,8 +43,7 @@ class SshExamplesTest {
 
   private int run(String script, Map<String, String> variables) throws Exception {
     ProcessBuilder builder =
-        new ProcessBuilder(
-                Path.of("../deploy", script, "systemd-ssh.sh").toAbsolutePath().toString())
+        new ProcessBuilder(Path.of("../deploy", script + ".sh").toAbsolutePath().toString())
             .directory(directory.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
@@ -62,16 +61,38 @@ class SshExamplesTest {
 
     assertThat(
             run(
-                "rollout",
+                "rollout/systemd-ssh",
                 Map.of("EVENKEEL_ROLLOUT_HOST", "db-1", "EVENKEEL_ROLLOUT_VERSION", "3")))
         .isOne();
     assertThat(
             run(
-                "rollout",
+                "rollout/systemd-ssh",
                 Map.of("EVENKEEL_ROLLOUT_HOST", "db-1", "EVENKEEL_ROLLOUT_VERSION", "2")))
         .isZero();
 
     assertThat(calls()).isEqualTo("on db-1; dpkg --force-confold --install package 2");
+  }
+
+  @Test
+  void theCheckCommandRunsTheUnpackedReleaseAndReturnsItsStatus() throws Exception {
+    Files.writeString(
+        directory.resolve("evenkeel_2_amd64.deb"), "#!/bin/sh\necho $* >>calls; exit 3");
+    standIn("dpkg", "[ $1 = --extract ] && install -D $2 $3/usr/lib/evenkeel/evenkeel");
+    standIn("systemctl", "echo Environment=");
+    standIn("systemd-run", "while [ ! -f \"$1\" ]; do shift; done; exec \"$@\"");
+    Map<String, String> variables =
+        Map.of(
+            "EVENKEEL_ROLLOUT_HOST",
+            "db-1",
+            "EVENKEEL_ROLLOUT_VERSION",
+            "2",
+            "TMPDIR",
+            directory.toString());
+
+    assertThat(run("rollout/systemd-ssh-check", variables)).isEqualTo(3);
+
+    assertThat(calls())
+        .isEqualTo("on db-1; start --check --config /etc/evenkeel/evenkeel.properties");
   }
 
   @ParameterizedTest
@@ -101,7 +122,7 @@ class SshExamplesTest {
               "c",
               "ARCHIVE_HOST",
               "s3");
-      assertThat(run("gameday", variables)).isZero();
+      assertThat(run("gameday/systemd-ssh", variables)).isZero();
     }
     assertThat(calls()).matches(expected.replace("*", ".*"));
   }

@@ -50,6 +50,7 @@ public final class RestoredTables {
 
   private final Environment environment;
   private final TableResolver tables;
+  private final EncryptionRules encryption;
   private final TableJson json;
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
@@ -88,6 +89,7 @@ public final class RestoredTables {
   public RestoredTables(TableService service) {
     this.environment = service.environment();
     this.tables = service.tables();
+    this.encryption = service.encryption();
     this.json = service.json();
     this.waiter = service.waiter();
     this.partitions = service.partitions();
@@ -116,6 +118,7 @@ public final class RestoredTables {
         request.has(shapes.encryption)
             ? EncryptionRules.requestedKey(request, shapes.encryption, tables.arns())
             : key(source);
+    encryption.checkChange(source.settings(), source.settings().withKey(key));
     return table(request.need(shapes.target), source, capacity, local, global, restoration)
         .withSettings(settings -> settings.withKey(key));
   }

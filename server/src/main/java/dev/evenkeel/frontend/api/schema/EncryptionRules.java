@@ -7,16 +7,34 @@ import dev.evenkeel.frontend.api.schema.TableShapes.Encryption;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.ValidationMessages;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Validates an SSESpecification. There is no KMS, so only a server without access keys accepts a
 /// key of the customer, for the sake of tests.
-public final class EncryptionRules {
+///
+/// @param requiresAccessKey false for a development server, which accepts any specification
+/// @param gaps describes where items are stored in plain form; empty if they are not
+public record EncryptionRules(BooleanSupplier requiresAccessKey, Supplier<String> gaps) {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
   private static final int KEY_CHARS_MAX = 2_048;
 
-  private EncryptionRules() {}
+  /// A table with a key reports that it is encrypted, so a request may add a key only if that is
+  /// true. A table that has one keeps it through restores and replication.
+  ///
+  /// @param before the settings of the table or its source; null for a new table
+  public void checkChange(@Nullable TableSettings before, TableSettings after) {
+    boolean addsKey = after.keyed() && (before == null || !before.keyed());
+    String plain = addsKey && requiresAccessKey.getAsBoolean() ? gaps.get() : "";
+    if (!plain.isEmpty()) {
+      throw ApiException.validation(
+          "SSESpecification cannot be enabled, because "
+              + plain
+              + ". Set up encryption at rest on all nodes and routers, or omit SSESpecification");
+    }
+  }
 
   /// Returns the key for [TableSettings#withKey].
   public static @Nullable String requestedKey(

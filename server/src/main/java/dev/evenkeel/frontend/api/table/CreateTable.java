@@ -96,6 +96,7 @@ final class CreateTable implements Operation.Blocking {
   private final PolicyRules policies;
   private final ResourceIds ids;
   private final Imitation imitation;
+  private final EncryptionRules encryption;
 
   CreateTable(TableService service, PolicyRules policies) {
     this.environment = service.environment();
@@ -108,6 +109,7 @@ final class CreateTable implements Operation.Blocking {
     this.waiter = service.waiter();
     this.ids = service.ids();
     this.imitation = service.imitation();
+    this.encryption = service.encryption();
   }
 
   /// A validated table definition.
@@ -166,6 +168,8 @@ final class CreateTable implements Operation.Blocking {
         policy == null ? null : policies.written(policy, false, null, nowMillis);
     waiter.awaitStable(spec.name());
     checkNew(spec.name());
+    // Applications repeat CreateTable at every start, and expect the error for an existing table.
+    encryption.checkChange(null, spec.settings());
     int count = Math.max(partitionsMin, partitions.count(spec.settings().capacity().warm()));
     TableSchema schema =
         new TableSchema(catalogue.newTableId(count), spec.name(), spec.keys(), spec.indexes())

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.frontend.api.Imitation;
+import dev.evenkeel.frontend.api.schema.EncryptionRules;
 import dev.evenkeel.frontend.api.schema.InitialPartitions;
 import dev.evenkeel.platform.environment.Environment;
 import java.util.function.Supplier;
@@ -15,6 +16,7 @@ public final class TableService {
   private final InitialPartitions partitions;
   private final ResourceIds ids;
   private final Imitation imitation;
+  private final EncryptionRules encryption;
 
   /// Creates the service.
   ///
@@ -25,7 +27,9 @@ public final class TableService {
       TableStatistics statistics,
       TableWaiter waiter,
       Supplier<Integer> partitions,
-      Imitation imitation) {
+      Imitation imitation,
+      EncryptionRules encryption) {
+    this.encryption = encryption;
     this.imitation = imitation;
     this.environment = environment;
     this.tables = tables;
@@ -57,6 +61,10 @@ public final class TableService {
 
   public InitialPartitions partitions() {
     return partitions;
+  }
+
+  public EncryptionRules encryption() {
+    return encryption;
   }
 
   public Imitation imitation() {

@@ -80,6 +80,7 @@ final class UpdateTable implements Operation.Blocking {
   private final Clock clock;
   private final TableResolver tables;
   private final TableJson json;
+  private final EncryptionRules encryption;
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ReplicaChanges replicas;
@@ -96,6 +97,7 @@ final class UpdateTable implements Operation.Blocking {
     this.clock = service.environment().clock();
     this.tables = service.tables();
     this.json = service.json();
+    this.encryption = service.encryption();
     this.waiter = service.waiter();
     this.partitions = service.partitions();
     this.enforcesCapacity = enforcesCapacity;
@@ -268,7 +270,11 @@ final class UpdateTable implements Operation.Blocking {
     if (tableClass != null) {
       next = next.withTableClass(TableSettings.TableClass.valueOf(tableClass), clock.wallMillis());
     }
-    return request.has(ENCRYPTION) ? EncryptionRules.updated(next, kmsKey) : next;
+    if (request.has(ENCRYPTION)) {
+      next = EncryptionRules.updated(next, kmsKey);
+      encryption.checkChange(settings, next);
+    }
+    return next;
   }
 
   private static void rejectUnsupportedFeatures(Members request) {

@@ -38,8 +38,25 @@ record OperatorMachine(
   @Override
   public void restart(Member member, String version) throws IOException, InterruptedException {
     StateFile.Lock held = Objects.requireNonNull(lock, "a restart in a dry run");
+    Optional<ProcessHandle> earlier = held.runningCommand();
+    if (earlier.isPresent()) {
+      log("waiting for an earlier restart command (process " + earlier.get().pid() + ")");
+      awaitOrKill(earlier.get());
+    }
+    Process command = start(rollout.command(), member, version);
+    held.recordCommand(command.toHandle());
+    requireSuccess(command);
+  }
+
+  /// Runs the operator's check command, whose output names what a process is missing.
+  void check(String line, Member member, String version) throws IOException, InterruptedException {
+    log("checking " + member + " with " + version);
+    requireSuccess(start(line, member, version));
+  }
+
+  private Process start(String line, Member member, String version) throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder("sh", "-c", rollout.command())
+        new ProcessBuilder("sh", "-c", line)
             .directory(new File(rollout.directory()))
             .redirectOutput(ProcessBuilder.Redirect.INHERIT)
             .redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -52,14 +69,12 @@ record OperatorMachine(
                 "EVENKEEL_ROLLOUT_HOST", member.host(),
                 "EVENKEEL_ROLLOUT_URL", member.url(),
                 "EVENKEEL_ROLLOUT_VERSION", version));
-    Optional<ProcessHandle> earlier = held.runningCommand();
-    if (earlier.isPresent()) {
-      log("waiting for an earlier restart command (process " + earlier.get().pid() + ")");
-      awaitOrKill(earlier.get());
-    }
     Process command = builder.start();
     command.getOutputStream().close();
-    held.recordCommand(command.toHandle());
+    return command;
+  }
+
+  private void requireSuccess(Process command) throws IOException, InterruptedException {
     if (!awaitOrKill(command.toHandle())) {
       throw new IOException(
           "did not end within " + rollout.plan().limits().timeout().toSeconds() + " s");

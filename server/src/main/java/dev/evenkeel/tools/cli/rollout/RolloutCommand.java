@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {
       "",
-      "The restart command receives EVENKEEL_ROLLOUT_NODE, _ZONE, _HOST, _URL and _VERSION in its environment. It must restart that process with that version, and must be safe to repeat.",
+      "Both commands receive EVENKEEL_ROLLOUT_NODE, _ZONE, _HOST, _URL and _VERSION in their environment. They must use that version for that process, and must be safe to repeat.",
       "",
       "The exit status is 0 if the rollout is complete, 1 if it was rolled back or could not begin, and 7 if it is paused."
     })
@@ -49,6 +49,12 @@ public final class RolloutCommand extends RolloutRunner {
 
   @Option(names = "--to", paramLabel = "VERSION", description = "The version to deploy.")
   private String to = "";
+
+  @Option(
+      names = "--check",
+      paramLabel = "COMMAND",
+      description = "Shell command that runs 'evenkeel start --check' beside one process.")
+  private String check = "";
 
   @Option(
       names = "--restart",
@@ -111,8 +117,9 @@ public final class RolloutCommand extends RolloutRunner {
   @Override
   int run(Target target, StateFile file)
       throws ClientException, CommandException, IOException, InterruptedException {
-    if (from.isBlank() || to.isBlank() || command.isBlank()) {
-      throw CommandException.usage("pass --from, --to and --restart (see evenkeel rollout --help)");
+    if (from.isBlank() || to.isBlank() || check.isBlank() || command.isBlank()) {
+      throw CommandException.usage(
+          "pass --from, --to, --check and --restart (see evenkeel rollout --help)");
     }
     if (from.equals(to)) {
       throw CommandException.usage("--from and --to are both '" + to + "'");
@@ -135,8 +142,13 @@ public final class RolloutCommand extends RolloutRunner {
               Progress.START);
       print("Rollout from " + from + " to " + to + " in cluster " + plan.cluster().id() + ":");
       IntStream.range(0, plan.stages().size()).forEach(stage -> print("  " + plan.describe(stage)));
+      OperatorMachine machine = new OperatorMachine(context(), target, rollout, file, null);
       List<String> obstacles =
-          new Preflight(context(target, rollout, file, null), plan).obstacles();
+          new Preflight(
+                  context(target, rollout, file, null),
+                  plan,
+                  (member, version) -> machine.check(check, member, version))
+              .obstacles();
       if (!obstacles.isEmpty()) {
         throw CommandException.failure(
             "the rollout cannot begin:\n  " + String.join("\n  ", obstacles));

@@ -29,6 +29,10 @@ public interface Launcher {
   /// @throws CommandException if the node cannot start or is stopped during startup
   Running start(Settings settings, Consumer<Runnable> stopActionConsumer) throws CommandException;
 
+  /// Returns the reasons for which [#start] would fail. Changes nothing, and works while another
+  /// process runs with the same settings.
+  List<String> check(Settings settings) throws CommandException;
+
   /// Opens the node's access keys, whether or not the node is running.
   ///
   /// @throws CommandException if the keys cannot be read

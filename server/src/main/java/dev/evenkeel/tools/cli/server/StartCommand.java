@@ -9,11 +9,13 @@ import dev.evenkeel.config.SupervisorSettings;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// `evenkeel start`: runs a node until it receives a termination signal.
 @Command(
@@ -31,9 +33,35 @@ public class StartCommand implements Callable<Integer> {
 
   @Mixin private SettingOptions options = new SettingOptions(SettingKeys.all());
 
-  public StartCommand(Launcher launcher, CommandContext context) {
+  StartCommand(Launcher launcher, CommandContext context) {
     this.launcher = launcher;
     this.context = context;
+  }
+
+  public static StartCommand of(Launcher launcher, CommandContext context) {
+    return new Checkable(launcher, context);
+  }
+
+  /// Adds the option that `restore region` must not inherit.
+  private static final class Checkable extends StartCommand {
+    @Option(
+        names = "--check",
+        description =
+            "Only report what would prevent the start. It is safe while a node runs with these settings.")
+    private boolean checks;
+
+    Checkable(Launcher launcher, CommandContext context) {
+      super(launcher, context);
+    }
+
+    @Override
+    boolean onlyChecks() {
+      return checks;
+    }
+  }
+
+  boolean onlyChecks() {
+    return false;
   }
 
   /// An action that runs on a started node before it is announced as ready.
@@ -52,6 +80,9 @@ public class StartCommand implements Callable<Integer> {
     SettingsReader reader = options.reader(context);
     Settings settings = reader.read();
     SupervisorSettings supervision = reader.supervision();
+    if (onlyChecks()) {
+      return check(settings);
+    }
     ShutdownHook shutdown = ShutdownHook.onSignal(context.err());
     if (supervision.exitsWithParent()) {
       exitWhenParentExits();
@@ -65,6 +96,16 @@ public class StartCommand implements Callable<Integer> {
         ready.remove();
       }
     }
+  }
+
+  private int check(Settings settings) throws CommandException {
+    List<String> obstacles = launcher.check(settings);
+    if (!obstacles.isEmpty()) {
+      throw CommandException.failure(
+          "this release would not start:\n  " + String.join("\n  ", obstacles));
+    }
+    context.out().println("All checks passed. Nothing was changed.");
+    return ExitCodes.OK;
   }
 
   private int run(
