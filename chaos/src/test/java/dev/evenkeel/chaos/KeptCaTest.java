@@ -44,17 +44,14 @@ class KeptCaTest {
           List.of(
               endpoint,
               archive,
+              "--keep-encryption-keys=" + lost.directory().resolve("ca/archive.keys"),
               "--ca-cert=" + lost.directory().resolve("ca/ca.crt"),
               "--ca-key=" + lost.directory().resolve("ca/ca.key"));
       try (SecureCluster restored =
               new SecureCluster(directory.resolve("new"), "east", 1, 0, options);
           LoadBalancer _ = LoadBalancer.start(restored.directory(), ProcessNetwork.LOCAL, port)) {
         restored.start();
-        restored.run(
-            "restore",
-            "tables",
-            "--master-key",
-            lost.home(0).resolve("data/keys/master.key").toString());
+        restored.run("restore", "tables");
         restored.awaitActive("orders");
 
         assertThat(

@@ -56,7 +56,8 @@ final class LoadBalancer implements AutoCloseable {
   static LoadBalancer startWithoutTls(Path directory, ProcessNetwork network, List<String> servers)
       throws Exception {
     int port = ServerProcess.freePort();
-    List<String> init = new ArrayList<>(List.of("init", "--dir", directory.toString()));
+    List<String> init =
+        new ArrayList<>(List.of("init", "--no-archive", "--dir", directory.toString()));
     init.addAll(servers);
     init.addAll(List.of("--load-balancer", network.host() + ":" + port));
     Executable.Result result = Executable.CURRENT.run(Map.of(), init.toArray(String[]::new));

@@ -105,8 +105,9 @@ class QuorumLossTest {
   void directoryOfAnEarlierReleaseRecovers() throws Exception {
     try (SecureCluster cluster = new SecureCluster(directory, "east")) {
       cluster.configure("archive=file:" + directory.resolve("archive"));
-      // The current init writes this setting, which the earlier release does not have.
+      // The current init writes these settings, which the earlier release does not have.
       cluster.unset("ttl-delay");
+      cluster.unset("proxy-secret-file");
       Executable earlier = Executable.withoutQuorumRecovery();
       cluster.install(earlier);
       start(cluster);

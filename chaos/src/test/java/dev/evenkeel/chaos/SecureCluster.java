@@ -91,7 +91,15 @@ final class SecureCluster implements AutoCloseable {
       init.addAll(List.of("--router", "localhost:" + ports[nodes]));
     }
     init.addAll(options);
+    boolean hasArchive = options.stream().anyMatch(option -> option.startsWith("--archive"));
+    if (!hasArchive) {
+      init.add("--no-archive");
+    }
     run(init.toArray(String[]::new));
+    if (!hasArchive) {
+      // These tests open data directories without their settings, and with earlier releases.
+      unset("encryption-keys");
+    }
     for (String line : Files.readAllLines(directory.resolve("client/env.sh"))) {
       if (line.startsWith("export ")) {
         String[] assignment = line.substring("export ".length()).split("=", 2);
@@ -116,10 +124,13 @@ final class SecureCluster implements AutoCloseable {
     }
   }
 
-  /// Removes a setting from the configuration file of every process.
+  /// Removes a setting from the configuration file of every process, including future ones.
   void unset(String name) throws IOException {
+    List<Path> files = new ArrayList<>(List.of(directory.resolve("ca/inventory")));
     for (int node = 0; node < ports.length; node++) {
-      Path file = home(node).resolve("evenkeel.properties");
+      files.add(home(node).resolve("evenkeel.properties"));
+    }
+    for (Path file : files) {
       Files.write(
           file,
           Files.readAllLines(file).stream().filter(line -> !line.startsWith(name + "=")).toList());

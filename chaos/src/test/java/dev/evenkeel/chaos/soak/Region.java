@@ -78,7 +78,14 @@ final class Region implements Site, AutoCloseable {
     // Only the certificates are used.
     succeed(
         command(
-            List.of(), "init", "--dir", "init", "127.0.0.1:1:2", "127.0.0.1:3:4", "127.0.0.1:5:6"));
+            List.of(),
+            "init",
+            "--no-archive",
+            "--dir",
+            "init",
+            "127.0.0.1:1:2",
+            "127.0.0.1:3:4",
+            "127.0.0.1:5:6"));
     String shortLived = String.join(" ", FastTls.options(directory));
     IntFunction<List<String>> server =
         node -> launcher(BUCKET_KEY, longRunning.contains(node) ? "" : shortLived);

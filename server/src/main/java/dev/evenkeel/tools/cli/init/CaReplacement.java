@@ -105,6 +105,9 @@ record CaReplacement(Path root, Inventory inventory) {
       throws IOException, GeneralSecurityException {
     List<Path> bundles = new ArrayList<>(List.of(root.resolve(ClusterDirectory.CLIENT_BUNDLE)));
     homes().forEach(home -> bundles.add(home.resolve(ClusterDirectory.BUNDLE)));
+    if (Files.exists(root.resolve(PrometheusFiles.BUNDLE))) {
+      bundles.add(root.resolve(PrometheusFiles.BUNDLE));
+    }
     for (Path bundle : bundles) {
       // The clients' directory may have been moved away.
       Set<X509Certificate> trusted =

@@ -38,11 +38,13 @@ import org.jspecify.annotations.Nullable;
 /// The directory that `evenkeel init` writes. Only a [CaReplacement] replaces private keys.
 ///
 /// ```
-/// ca/              ca.key, ca.crt, inventory, origin, and the routers' router.key and router.crt
-/// node-N/          evenkeel.properties, install, tls/, and data/ with the first access key
-/// router-N/        evenkeel.properties, install, tls/
+/// ca/              ca.key, ca.crt, inventory, origin, the routers' router.key and router.crt, and
+///                  the [SharedSecrets]
+/// node-N/          evenkeel.properties, archive.keys, install, tls/, and data/ with the access keys
+/// router-N/        evenkeel.properties, archive.keys, install, tls/
 /// load-balancer/   haproxy.cfg, install, tls/
 /// client/          env.sh, ca.crt
+/// monitoring/      the [PrometheusFiles]
 /// ```
 ///
 /// @param now the time at which certificates are issued
@@ -72,7 +74,12 @@ record ClusterDirectory(
   ///
   /// @param kept the CA of another cluster, or null to create one
   static ClusterDirectory create(
-      Path root, Inventory inventory, Duration validity, @Nullable KeptCa kept, Launcher launcher)
+      Path root,
+      Inventory inventory,
+      Duration validity,
+      @Nullable KeptCa kept,
+      SharedSecrets secrets,
+      Launcher launcher)
       throws IOException, GeneralSecurityException, CommandException {
     requireEmpty(root);
     Instant now = Instant.now();
@@ -93,15 +100,18 @@ record ClusterDirectory(
       PrivateFiles.create(root.resolve(ORIGIN), UUID.randomUUID() + "\n");
     }
     directory.issue(root.resolve(SHARED_ROUTER), ROUTER);
+    secrets.writeOriginals(root);
     for (Machine machine : inventory.all()) {
-      directory.write(machine, trusted, null);
+      directory.write(machine, trusted, secrets, null);
     }
     Path bundle = root.resolve(CLIENT_BUNDLE);
     PrivateFiles.create(bundle, trusted);
     PrivateFiles.create(
         root.resolve(CLIENT),
         new ConfigurationFiles(inventory)
-            .client(directory.addFirstKey(launcher), bundle.toRealPath()));
+            .client(directory.addKey(launcher, null), bundle.toRealPath()));
+    PrometheusFiles.create(
+        root, inventory, directory.addKey(launcher, AccessKey.Grant.MONITORING), trusted);
     PrivateFiles.create(root.resolve(INVENTORY), inventory.text());
     return directory;
   }
@@ -180,9 +190,14 @@ record ClusterDirectory(
     @Nullable String balanced =
         backends.isEmpty() ? null : HaproxyFile.withServers(Files.readString(haproxy), backends);
     String trusted = trustedByNodes();
-    for (Machine machine : added) {
-      write(machine, trusted, custom.get(machine.role()));
+    if (added.stream().anyMatch(machine -> machine.role() == Role.LOAD_BALANCER)) {
+      var _ = SharedSecrets.provideProxySecret(root, inventory);
     }
+    SharedSecrets secrets = SharedSecrets.read(root, inventory);
+    for (Machine machine : added) {
+      write(machine, trusted, secrets, custom.get(machine.role()));
+    }
+    PrometheusFiles.update(root, inventory);
     PrivateFiles.replace(root.resolve(INVENTORY), inventory.text());
     if (balanced != null) {
       PrivateFiles.replace(haproxy, balanced);
@@ -210,7 +225,11 @@ record ClusterDirectory(
           root + " has no directory of a node or router; put the directories back and retry");
     }
     Path file = root.resolve(HAPROXY);
-    String text = HaproxyFile.text(balancer, servers, inventory.usesIpv6());
+    String secret = SharedSecrets.provideProxySecret(root, inventory);
+    PrivateFiles.replace(root.resolve(INVENTORY), inventory.text());
+    // The script of an earlier release would leave the secret readable by all users.
+    writeInstaller(root.resolve(balancer.name()));
+    String text = HaproxyFile.text(balancer, servers, inventory.usesIpv6(), secret);
     @Nullable Path copy = null;
     if (Files.exists(file) && !Files.readString(file).equals(text)) {
       copy = root.resolve(HAPROXY + ".old");
@@ -307,7 +326,8 @@ record ClusterDirectory(
   }
 
   /// @param custom null if the cluster is new
-  private void write(Machine machine, String trusted, @Nullable CustomSettings custom)
+  private void write(
+      Machine machine, String trusted, SharedSecrets secrets, @Nullable CustomSettings custom)
       throws IOException, GeneralSecurityException {
     ConfigurationFiles texts = new ConfigurationFiles(inventory);
     Path tls = of(machine).resolve("tls");
@@ -328,8 +348,13 @@ record ClusterDirectory(
     if (machine.role() == Role.LOAD_BALANCER) {
       PrivateFiles.create(
           root.resolve(HAPROXY),
-          HaproxyFile.text(machine, inventory.backends(), inventory.usesIpv6()));
+          HaproxyFile.text(
+              machine,
+              inventory.backends(),
+              inventory.usesIpv6(),
+              SharedSecrets.provideProxySecret(root, inventory)));
     } else {
+      secrets.writeCopies(of(machine));
       PrivateFiles.create(
           of(machine).resolve(SETTINGS),
           custom == null
@@ -350,7 +375,10 @@ record ClusterDirectory(
   }
 
   /// Stores the same new access key in the data directory of every node.
-  private AccessKey addFirstKey(Launcher launcher) throws IOException, CommandException {
+  ///
+  /// @param grant null for a root key
+  private AccessKey addKey(Launcher launcher, AccessKey.@Nullable Grant grant)
+      throws IOException, CommandException {
     List<AccessKeys> stores = new ArrayList<>();
     for (Machine node : inventory.all(Role.NODE)) {
       String data = of(node).resolve("data").toAbsolutePath().toString();
@@ -358,7 +386,7 @@ record ClusterDirectory(
           launcher.accessKeys(
               SettingsReader.ofFlags(Map.of(SettingKeys.DATA_DIR.name(), data)).read()));
     }
-    AccessKey key = stores.getFirst().add();
+    AccessKey key = stores.getFirst().add(grant);
     for (AccessKeys other : stores) {
       other.merge(stores.getFirst().merge(""));
     }

@@ -59,6 +59,8 @@ final class HaproxyFile {
       # Do not rewrite the Host header, because request signatures cover it.
       frontend dynamodb
         bind {bind} ssl crt tls/server.crt alpn http/1.1
+        # The servers accept the client's address, for aws:SourceIp, only with their proxy secret.
+        http-request set-header Evenkeel-Client "{secret} %[src]"
         # All servers can fail their checks at once, and still complete requests a moment later.
         use_backend evenkeel if { nbsrv(evenkeel) gt 0 }
         use_backend evenkeel-serving if { nbsrv(evenkeel-serving) gt 0 }
@@ -91,13 +93,15 @@ final class HaproxyFile {
   private HaproxyFile() {}
 
   /// @param servers the processes that receive the requests
-  static String text(Machine balancer, List<Machine> servers, boolean usesIpv6) {
+  static String text(
+      Machine balancer, List<Machine> servers, boolean usesIpv6, String proxySecret) {
     String bind =
         balancer.host().isLoopback()
             ? address(balancer)
             : usesIpv6 ? ":::" + balancer.port() + " v4v6" : ":" + balancer.port();
     return TEMPLATE
         .replace("{bind}", bind)
+        .replace("{secret}", proxySecret)
         .replace(
             "{servers}", servers.stream().map(server -> line(server) + "\n").collect(joining()));
   }

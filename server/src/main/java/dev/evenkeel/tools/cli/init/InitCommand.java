@@ -96,17 +96,17 @@ public abstract sealed class InitCommand implements Callable<Integer> {
 
   @Command(
       name = "init",
-      description = "Write a secure cluster's certificates, access key and configuration.",
+      description = "Write a secure cluster's certificates, keys and configuration.",
       customSynopsis = {
-        "evenkeel init [OPTIONS] NODE...",
+        "evenkeel init --archive LOCATION|--no-archive [OPTIONS] NODE...",
         "       evenkeel init add|renew|replace-ca|load-balancer [OPTIONS]"
       },
       footer = {
         "",
         "Nodes without a zone are assigned to zones a, b and c in turn. Examples:",
-        "  evenkeel init 10.0.0.1 10.0.0.2 10.0.0.3",
-        "  evenkeel init east@db1 west@db2 north@db3 --load-balancer db.example.com",
-        "  evenkeel init localhost localhost localhost",
+        "  evenkeel init 10.0.0.1 10.0.0.2 10.0.0.3 --archive s3://my-bucket/orders",
+        "  evenkeel init east@db1 west@db2 north@db3 --archive file:/mnt/archive",
+        "  evenkeel init localhost localhost localhost --no-archive",
       })
   private static final class Create extends Issuing {
     private final Launcher launcher;
@@ -127,6 +127,9 @@ public abstract sealed class InitCommand implements Callable<Integer> {
             "Archive for backups, which all nodes share: s3://bucket/prefix or file:/path.")
     private String archive = "";
 
+    @Option(names = "--no-archive", description = "Run without backups and disaster recovery.")
+    private boolean hasNoArchive;
+
     @Option(
         names = "--archive-endpoint",
         paramLabel = "URL",
@@ -137,8 +140,14 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         names = "--encryption-keys",
         paramLabel = "FILE",
         description =
-            "Path of the key file on every node and router. Create and distribute it yourself.")
+            "Path of a key file that you put on every node and router (default: generate one).")
     private String encryptionKeys = "";
+
+    @Option(
+        names = "--keep-encryption-keys",
+        paramLabel = "FILE",
+        description = "Keep the key file of an earlier cluster, from its ca/archive.keys.")
+    private @Nullable Path keptKeys;
 
     @Option(
         names = "--encrypted-volumes",
@@ -180,8 +189,15 @@ public abstract sealed class InitCommand implements Callable<Integer> {
       machines.addTo(inventory);
       SettingsReader.ofFlags(inventory.settings()).read().sites().requireAmong(inventory.zones());
       @Nullable KeptCa kept = keptCa();
+      if (archive.isEmpty() != hasNoArchive) {
+        throw CommandException.usage(
+            hasNoArchive
+                ? "--no-archive cannot be used with --archive"
+                : "without an archive, the cluster has no backups; pass --archive s3://bucket/prefix or file:/path, or accept that with --no-archive");
+      }
+      SharedSecrets secrets = SharedSecrets.ofNewCluster(root, inventory, keptKeys);
       ClusterDirectory directory =
-          ClusterDirectory.create(root, inventory, validity, kept, launcher);
+          ClusterDirectory.create(root, inventory, validity, kept, secrets, launcher);
       new Instructions(root, inventory, context).created(directory.expiry(), kept);
     }
 
@@ -202,6 +218,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
       settings.put(SettingKeys.REGION.name(), region);
       // AWS takes at least minutes to delete an expired item, and some libraries depend on that.
       settings.put(SettingKeys.TTL_DELAY.name(), "15m");
+      settings.put(SettingKeys.PRIVATE_MONITORING.name(), "true");
       settings.put(SettingKeys.ARCHIVE.name(), archive);
       settings.put(SettingKeys.ARCHIVE_ENDPOINT.name(), archiveEndpoint);
       settings.put(
@@ -276,10 +293,14 @@ public abstract sealed class InitCommand implements Callable<Integer> {
       for (Machine machine : added) {
         custom.put(machine.role(), CustomSettings.of(directory, machine.role()));
       }
+      boolean lacksSecret = !SharedSecrets.hasProxySecret(directory.inventory());
       boolean changedBalancer = directory.add(added, custom);
       Instructions instructions = new Instructions(root, directory.inventory(), context);
       custom.forEach(instructions::customized);
       instructions.added(added, changedBalancer);
+      if (lacksSecret && SharedSecrets.hasProxySecret(directory.inventory())) {
+        instructions.addedProxySecret();
+      }
     }
   }
 
@@ -312,8 +333,12 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     @Override
     void run() throws IOException, CommandException {
       Inventory inventory = ClusterDirectory.readInventory(root);
-      new Instructions(root, inventory, context)
-          .rewroteHaproxy(ClusterDirectory.rewriteHaproxy(root, inventory));
+      boolean lacksSecret = !SharedSecrets.hasProxySecret(inventory);
+      Instructions instructions = new Instructions(root, inventory, context);
+      instructions.rewroteHaproxy(ClusterDirectory.rewriteHaproxy(root, inventory));
+      if (lacksSecret) {
+        instructions.addedProxySecret();
+      }
     }
   }
 

@@ -34,6 +34,13 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
       print("");
     }
     print("The first access key is in " + path(ClusterDirectory.CLIENT) + ".");
+    print("Prometheus can scrape the cluster with " + path(PrometheusFiles.CONFIGURATION) + ".");
+    if (SharedSecrets.hasKeyFile(inventory)) {
+      print(
+          "Save a copy of "
+              + path(SharedSecrets.KEY_FILE)
+              + " away from the cluster and the archive. Without it, no backup can be restored.");
+    }
     if (kept == null) {
       print(
           "Keep " + path(ClusterDirectory.CA_KEY) + " secret, and do not copy it to the machines.");
@@ -51,12 +58,9 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
     }
     if (!isLocal()) {
       String archive = inventory.settings().getOrDefault(SettingKeys.ARCHIVE.name(), "");
-      if (archive.isEmpty()) {
-        warn(
-            "there is no archive, because you did not pass --archive: backups are disabled, and losing two nodes can lose data for good");
-      } else if (archive.startsWith("file:")) {
+      if (archive.startsWith("file:")) {
         print("Mount the archive on every machine, and add it to the service's ReadWritePaths.");
-      } else {
+      } else if (!archive.isEmpty()) {
         print("Put the archive's credentials in /etc/default/evenkeel on every machine.");
       }
     }
@@ -68,6 +72,10 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
           "Settings that you changed only on the machines are not copied. Add them before you install.");
     }
     written(machines);
+    if (machines.getFirst().role() != Role.LOAD_BALANCER
+        && Files.exists(root.resolve(PrometheusFiles.TARGETS))) {
+      print("Give Prometheus the new " + path(PrometheusFiles.TARGETS) + ".");
+    }
     if (changedBalancer) {
       updateBalancer();
     } else if (machines.getLast().role() == Role.LOAD_BALANCER) {
@@ -76,6 +84,15 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
       print(
           "For the canaries, add load-balancer=" + url + " to the existing nodes' configuration.");
     }
+  }
+
+  void addedProxySecret() {
+    print("The nodes and routers need a new secret to accept the addresses of clients.");
+    print(
+        isLocal()
+            ? "Restart them in turn."
+            : "On each, run 'install', add this line to /etc/evenkeel/evenkeel.properties, and restart it:\n  "
+                + SharedSecrets.PROXY_LINE);
   }
 
   /// @param previous the copy of the replaced file, or null
@@ -159,7 +176,7 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
 
   private void updateClients() {
     print(
-        "Restart all clients with "
+        "Restart all clients and Prometheus with "
             + path(ClusterDirectory.CLIENT_BUNDLE)
             + ", and pair any other regions again.");
   }

@@ -4,7 +4,7 @@
 #   ./install [SSH_OPTION...] [USER@]HOST    on another machine, as root or as a user with passwordless sudo
 #   sudo ./install                           on this machine
 #
-# On a node or router that is already installed, it replaces only the certificates and does not restart the service.
+# On a node or router that is already installed, it replaces only certificates and keys, and does not restart the service.
 # DESTDIR is a prefix for all installed paths.
 set -eu
 umask 077
@@ -29,6 +29,18 @@ install_tls() {
   done
 }
 
+# Copies the encryption keys to file $1. Losing a key would lose backups, so that file stays if it has any other key.
+install_keys() {
+  [ -f "$here/archive.keys" ] || return 0
+  if [ -f "$1" ]; then
+    for id in $(tr -d '\0' <"$1" | grep -Eio '^[[:space:]]*[0-9a-f]{16}'); do
+      grep -qi "$id" "$here/archive.keys" || return 1
+    done
+  fi
+  # A caller that tests the result disables set -e.
+  { cp "$here/archive.keys" "$1.new" && chown evenkeel: "$1.new" && mv "$1.new" "$1"; } || fail "cannot write $1"
+}
+
 # Prints each certificate in file $1 on one line.
 certificates() {
   tr -d ' \t\r\n' <"$1" | grep -o 'BEGINCERTIFICATE-----[^-]*'
@@ -47,6 +59,7 @@ origin() {
 install_server() {
   config=$root/etc/evenkeel/evenkeel.properties
   tls=$root/etc/evenkeel/tls
+  keys=$root/etc/evenkeel/archive.keys
   [ -f "$config" ] || fail "$config not found; install the evenkeel package first"
 
   if grep -Eq '^[[:space:]]*(node|join)[[:space:]]*=' "$config"; then
@@ -57,8 +70,11 @@ install_server() {
     fi
     install_tls "$tls" evenkeel
     echo "Replaced the certificates in $tls, and kept $config."
+    install_keys "$keys" || echo "Kept $keys, because it has a key that this directory's archive.keys is missing."
     return
   fi
+
+  install_keys "$keys" || fail "$keys has other encryption keys; save it elsewhere and delete it; nothing was changed"
 
   # The package's service has already put a single-process database in /var/lib/evenkeel itself.
   data=$(sed -n 's|^data-dir=${config-dir}/|data-dir=/var/lib/evenkeel/|; s|^data-dir=||p' "$here/evenkeel.properties")
@@ -86,6 +102,8 @@ install_balancer() {
   fi
   install_tls "$tls" root
   cp -p "$config" "$config.old"
+  # The file gets the proxy secret.
+  chmod 600 "$config"
   sed -E 's/#((user|group) haproxy)/\1/; s| tls/| evenkeel/|' "$here/haproxy.cfg" >"$config"
   systemctl reload-or-restart haproxy
   echo "Installed $config and loaded it. To read the log, run: journalctl -u haproxy"

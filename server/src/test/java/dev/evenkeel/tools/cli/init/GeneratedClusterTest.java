@@ -56,7 +56,7 @@ class GeneratedClusterTest {
     root = directory.resolve("cluster");
     InitRun.init(
             root,
-            "%s:%s 127.0.0.1:%s:%s localhost:%s:%s --region eu-1 --load-balancer %s"
+            "%s:%s 127.0.0.1:%s:%s localhost:%s:%s --region eu-1 --load-balancer %s --archive file:%s"
                 .formatted(
                     node,
                     ReservedPort.next(),
@@ -64,7 +64,8 @@ class GeneratedClusterTest {
                     ReservedPort.next(),
                     ReservedPort.next(),
                     ReservedPort.next(),
-                    balancer))
+                    balancer,
+                    directory.resolve("archive")))
         .orFail();
     startNode(root.resolve("node-1"));
     startNode(root.resolve("node-2"));
@@ -93,6 +94,59 @@ class GeneratedClusterTest {
     evenkeel("create", "places", "city").orFail();
     evenkeel("put", "places", "{\"city\":\"Porto\",\"people\":231962}").orFail();
     assertThat(evenkeel("get", "places", "Porto").orFail()).contains("231962");
+  }
+
+  @Test
+  void backupsAreEncryptedWithTheGeneratedKey() throws Exception {
+    evenkeel("create", "secrets", "name").orFail();
+    evenkeel("put", "secrets", "{\"name\":\"Porto\"}").orFail();
+    evenkeel("backup", "schedule", "daily", "secrets", "--cron=rate(1 day)", "--keep=30d").orFail();
+
+    String config = "--config=" + root.resolve("node-1/evenkeel.properties");
+    String census =
+        Await.value(
+            () -> evenkeel("encryption", "status", config).orFail(),
+            text -> text.contains("backup"));
+    assertThat(census)
+        .containsPattern(" active +[1-9]\\d* .*backup")
+        .doesNotContainPattern("plain.*backup");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("long")
+  void prometheusScrapesEveryNodeWithTheGeneratedFiles() throws Exception {
+    ExternalCommand.assumeInstalled("prometheus");
+    String address = "127.0.0.1:" + ReservedPort.next();
+    Path home = root.resolve("monitoring");
+    startProcess(
+        home,
+        List.of(
+            "prometheus",
+            "--config.file=" + home.resolve("prometheus.yml"),
+            "--storage.tsdb.path=" + home.resolve("data"),
+            "--web.listen-address=" + address));
+    String query = "promtool query instant http://$1 'sum(up{job=\"evenkeel\"})'";
+    Await.value(
+        () -> ExternalCommand.run(root, query, address).output(), sum -> sum.contains("=> 3 "));
+  }
+
+  @Test
+  void monitoringIsPrivateAndTheAuditLogHasTheClientsOwnAddress() throws Exception {
+    ExternalCommand.assumeInstalled("curl");
+    String curl =
+        "curl -s --noproxy '*' -o /dev/null -w '%{http_code}' --cacert client/ca.crt https://$1/metrics ";
+    String key =
+        "--user $(sed -n 's/ *username: //p' monitoring/prometheus.yml):$(cat monitoring/evenkeel/secret)";
+    assertThat(ExternalCommand.run(root, curl, balancer).orFail()).isEqualTo("401");
+    assertThat(ExternalCommand.run(root, curl + key, balancer).orFail()).isEqualTo("200");
+
+    String forging = "--user guess:wrong --interface 127.0.0.7 -H 'Evenkeel-Client: x 192.0.2.7'";
+    assertThat(ExternalCommand.run(root, curl + forging, balancer).orFail()).isEqualTo("401");
+    Await.value(
+        () ->
+            ExternalCommand.run(root, "cat node-*/data/audit.log ../moved/data/audit.log").output(),
+        log -> log.contains("\"sourceIp\":\"127.0.0.7\""));
   }
 
   @Test

@@ -12,6 +12,8 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.node.NodeLauncher;
+import dev.evenkeel.platform.encryption.EncryptionKey;
+import dev.evenkeel.platform.encryption.KeySource;
 import dev.evenkeel.platform.pem.CertificateAuthority;
 import dev.evenkeel.platform.pem.OwnCertificate;
 import dev.evenkeel.platform.pem.PemCertificates;
@@ -62,8 +64,9 @@ class InitCommandTest {
   void assignsNumbersZonesAndPorts(String arguments, String machines) throws Exception {
     init(arguments).orFail();
     String inventory = Files.readString(root.resolve("ca/inventory"));
-    assertThat(inventory.lines().skip(2))
-        .containsExactly(("ttl-delay=15m " + machines).split(" ", -1));
+    assertThat(inventory.lines().dropWhile(line -> !line.startsWith("node-")))
+        .containsExactly(machines.split(" ", -1));
+    assertThat(inventory).contains("\nttl-delay=15m\n");
     assertThat(Inventory.parse(inventory).text()).isEqualTo(inventory);
   }
 
@@ -96,6 +99,9 @@ class InitCommandTest {
           h1 --region EU | --region: 'EU' is not a valid region name
           h1 --archive /srv/archive | is neither a directory
           h1 --archive-endpoint http://s3 | applies only to an archive in a bucket
+          h1 --archive s3://bucket --no-archive | --no-archive cannot be used with --archive
+          h1 --archive file:/ | must be outside the archive
+          h1 --encryption-keys /a --keep-encryption-keys b | cannot be used with --encryption-keys
           h1 --days 0 | --days: '0' is not a number from 1 to 3650
           h1 --ca-cert ca.crt | pass both --ca-cert and --ca-key
           h1 --ca-key ca.key | pass both --ca-cert and --ca-key
@@ -104,6 +110,77 @@ class InitCommandTest {
   void invalidArgumentsWriteNothing(String arguments, String message) {
     init(arguments).assertFailed(USAGE, message);
     assertThat(root).doesNotExist();
+  }
+
+  @Test
+  void aClusterNeedsAnArchiveOrItsRefusal() {
+    InitRun.evenkeel(Map.of(), "init", "localhost", "--dir", root.toString())
+        .assertFailed(
+            USAGE,
+            "pass --archive s3://bucket/prefix or file:/path, or accept that with --no-archive");
+    assertThat(root).doesNotExist();
+  }
+
+  @Test
+  void everyProcessGetsTheKeyFileAndPrivateMonitoring() throws Exception {
+    assertThat(init(FULL).orFail()).contains("Save a copy of", "ca/archive.keys");
+    init("add a@h4 --router a@h5").orFail();
+    for (String name : List.of("node-1", "router-2", "node-4", "router-3")) {
+      Settings settings = settings(root.resolve(name));
+      EncryptionKey active = requireNonNull(settings.protection().keys().load().active());
+      assertThat(read("ca/archive.keys")).contains(active.id());
+      assertThat(settings.access().isMonitoringPrivate()).isTrue();
+      assertThat(read(HAPROXY)).contains(settings.access().transport().proxySecrets().getFirst());
+    }
+    AccessKey reader =
+        new NodeLauncher().accessKeys(settings(root.resolve("node-3"))).list().getLast();
+    assertThat(reader.grant()).isEqualTo(AccessKey.Grant.MONITORING);
+    assertThat(read("monitoring/prometheus.yml")).contains("username: " + reader.id());
+    assertThat(read("monitoring/evenkeel/secret")).isEqualTo(reader.secret());
+    assertThat(read("monitoring/evenkeel/targets.yml"))
+        .contains("\"[fd00::3]:8000\"", "\"h4:8000\"", "\"h5:8000\"")
+        .hasLineCount(8);
+  }
+
+  @Test
+  void aKeyFileCanBeKeptOrLeftToTheOperator() throws Exception {
+    InitRun.init(directory.resolve("lost"), "old").orFail();
+    Path saved = directory.resolve("lost/ca/archive.keys");
+    init("h1 --keep-encryption-keys " + saved + ".typo").assertFailed(FAILURE, "does not exist");
+    init("h1 --keep-encryption-keys " + saved).orFail();
+    assertThat(root.resolve("node-1/archive.keys")).hasSameTextualContentAs(saved);
+
+    Path own = directory.resolve("own");
+    InitRun.init(own, "h1 --encryption-keys /etc/keys").orFail();
+    assertThat(settings(own.resolve("node-1")).protection().keys())
+        .isEqualTo(new KeySource.File(Path.of("/etc/keys")));
+    assertThat(own.resolve("ca/archive.keys")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"h1 --load-balancer db, load-balancer", "h1, add --load-balancer db"})
+  void aDirectoryOfAnEarlierReleaseGainsOnlyTheProxySecret(String created, String command)
+      throws Exception {
+    init(created).orFail();
+    for (String name : files().keySet()) {
+      if (name.matches("monitoring/.*|.*\\.(secret|keys)")) {
+        Files.delete(root.resolve(name));
+      } else {
+        Files.writeString(
+            root.resolve(name),
+            read(name).replaceAll("(?m)^(private-monitoring|encryption-keys|proxy-).*\n", ""));
+      }
+    }
+
+    assertThat(init(command).orFail()).contains("add this line", "proxy-secret-file=");
+    init("add b@h2").orFail();
+
+    for (String name : List.of("node-1", "node-2")) {
+      Settings settings = settings(root.resolve(name));
+      assertThat(read(HAPROXY)).contains(settings.access().transport().proxySecrets().getFirst());
+      assertThat(settings.access().isMonitoringPrivate()).isFalse();
+      assertThat(settings.protection().keys()).isEqualTo(new KeySource.None());
+    }
   }
 
   @Test
@@ -175,8 +252,10 @@ class InitCommandTest {
     init(FULL).orFail();
     Map<String, String> files = files();
     assertThat(files.values()).containsOnlyOnce(read("ca/ca.key"));
-    assertThat(files.keySet().stream().filter(name -> name.matches(".*\\.(key|sh|json)")))
-        .hasSize(20)
+    assertThat(
+            files.keySet().stream()
+                .filter(name -> name.matches(".*\\.(keys?|sh|json|cfg)|.*secret")))
+        .hasSize(34)
         .allSatisfy(name ->
             assertThat(
                     PosixFilePermissions.toString(
@@ -187,7 +266,7 @@ class InitCommandTest {
   @Test
   void warnsAboutTooFewZonesAndSharedMachines() {
     assertThat(init("root@h1 root@h1").orFail())
-        .contains("but has only root", "backups are disabled", "only one evenkeel service");
+        .contains("but has only root", "only one evenkeel service");
   }
 
   @Test
@@ -241,7 +320,11 @@ class InitCommandTest {
     init("add b@h2 c@h3").orFail();
 
     assertThat(read(HAPROXY))
-        .isEqualTo(Files.readString(directory.resolve("all").resolve(HAPROXY)) + own);
+        .isEqualTo(
+            read("../all/" + HAPROXY)
+                    .replace(
+                        read("../all/ca/proxy.secret").strip(), read("ca/proxy.secret").strip())
+                + own);
   }
 
   @Test
@@ -421,20 +504,19 @@ class InitCommandTest {
     for (int node = 1; node <= 2; node++) {
       Files.writeString(
           root.resolve("node-" + node + "/evenkeel.properties"),
-          "PRIVATE_MONITORING = true\nregion=west\ndata-dir=/mnt/db\naudit-log=${config-dir}/my audit\nmemory=%dGB\nbind=10.0.0.1\n"
+          "TABLES_MAX = 7\nregion=west\ndata-dir=/mnt/db\naudit-log=${config-dir}/my audit\nmemory=%dGB\nbind=10.0.0.1\n"
               .formatted(node),
           StandardOpenOption.APPEND);
     }
 
     assertThat(init("add c@h3 --router a@h4").orFail())
         .contains(
-            "node: audit-log, data-dir, private-monitoring, region.",
-            "node yourself: bind, memory\n");
+            "node: audit-log, data-dir, region, tables-max.", "node yourself: bind, memory\n");
 
     for (String name : List.of("node-3", "router-1")) {
       Settings added = settings(root.resolve(name));
       assertThat(added.region()).isEqualTo("west");
-      assertThat(added.access().isMonitoringPrivate()).isTrue();
+      assertThat(added.tablesMax()).isEqualTo(7);
       assertThat(added.access().auditLog()).isEqualTo(root.resolve(name + "/my audit"));
     }
     assertThat(read("node-3/evenkeel.properties"))

@@ -16,9 +16,14 @@ import java.util.stream.Stream;
 ///
 /// @param output standard output and standard error
 record InitRun(int status, String output) {
-  /// Runs `evenkeel init` with space-separated arguments.
+  /// Runs `evenkeel init` with space-separated arguments. A new cluster gets `--no-archive` unless
+  /// they mention the archive.
   static InitRun init(Path root, String arguments) {
-    Stream<String> words = Stream.of(("init " + arguments).strip().split(" ", -1));
+    boolean isComplete =
+        arguments.matches("(add|replace-ca|load-balancer)\\b.*|.*(renew|-archive)( .*)?");
+    Stream<String> words =
+        Stream.of(
+            ("init " + arguments + (isComplete ? "" : " --no-archive")).strip().split(" ", -1));
     return evenkeel(
         Map.of(), Stream.concat(words, Stream.of("--dir", root.toString())).toArray(String[]::new));
   }

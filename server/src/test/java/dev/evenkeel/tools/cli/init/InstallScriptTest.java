@@ -6,7 +6,9 @@ import dev.evenkeel.platform.runtime.ExternalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +51,24 @@ class InstallScriptTest {
     assertThat(config.resolveSibling("tls/node.key"))
         .hasSameTextualContentAs(cluster.resolve("node-2/tls/node.key"));
     assertThat(directory.resolve("machine/var/lib/evenkeel/data/keys/access-keys.json")).exists();
+  }
+
+  @Test
+  void installsNewEncryptionKeysButNeverRemovesOne() throws Exception {
+    Path own = cluster.resolve("node-1/archive.keys");
+    Path installed = config.resolveSibling("archive.keys");
+    InitRun.evenkeel(Map.of(), "encryption", "new-key", installed.toString()).orFail();
+    assertRejected("cluster/node-1", "has other encryption keys");
+    Files.delete(installed);
+    install("cluster/node-1").orFail();
+
+    InitRun.evenkeel(Map.of(), "encryption", "new-key", own.toString()).orFail();
+    install("cluster/node-1").orFail();
+    assertThat(installed).hasSameTextualContentAs(own);
+
+    InitRun.evenkeel(Map.of(), "encryption", "new-key", installed.toString()).orFail();
+    assertThat(install("cluster/node-1").orFail()).contains("Kept " + installed);
+    assertThat(installed).content().hasLineCount(4);
   }
 
   @Test
@@ -108,6 +128,7 @@ class InstallScriptTest {
     assertRejected("second/node-1", "belongs to another node or cluster");
 
     Files.writeString(config, packaged);
+    Files.delete(config.resolveSibling("archive.keys"));
     install("second/node-1").orFail();
     assertRejected("cluster/node-1", "belongs to another node or cluster");
     assertRejected("third/node-1", "belongs to another node or cluster");
@@ -139,6 +160,8 @@ class InstallScriptTest {
         .content()
         .contains("\n  user haproxy\n", "crt evenkeel/server.crt", "ca-file evenkeel/ca.crt");
     assertThat(haproxy.resolveSibling("evenkeel/server.key")).exists();
+    assertThat(Files.getPosixFilePermissions(haproxy))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 
   private void assertRejected(String source, String message) throws Exception {
