@@ -19,6 +19,14 @@ ttlDelay: ""
 # Further settings for all nodes and routers, such as `scrub-interval: 7d`.
 settings: {}
 
+# Further environment variables for all nodes and routers, such as `{name: HTTPS_PROXY, value: "http://proxy:3128"}`.
+# An entry can use `valueFrom`.
+env: []
+
+awsProfiles:
+  # A Secret with the AWS files `config` and `credentials`, or one of them, for settings such as `kinesis-profile`.
+  existingSecret: ""
+
 zones:
   # Run only in these zones. List three if your Kubernetes cluster has more.
   names: []
@@ -83,12 +91,22 @@ service:
   type: ClusterIP
   port: 8000
   annotations: {}
+  # With the types NodePort and LoadBalancer, only Local preserves the client's address for aws:SourceIp.
+  # Empty means Local, except that `helm upgrade` leaves such a Service as it is.
+  externalTrafficPolicy: ""
 
 accessKey:
   # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: generate one.
   existingSecret: ""
 
-# TLS for clients.
+monitoring:
+  # Whether /metrics and /status need an access key. Null means true, except that `helm upgrade` leaves a cluster with
+  # public endpoints as it is.
+  private: null
+  # A Secret with the AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY of a key for Prometheus. Default: generate one.
+  existingSecret: ""
+
+# TLS for clients. Disable it only on a private network.
 tls:
   enabled: true
   # A Secret with tls.crt, tls.key and ca.crt. With a private CA, it must name the Service and the storage pods
@@ -97,7 +115,7 @@ tls:
   # Set to false if a public CA has issued the certificate and the Secret has no ca.crt.
   privateCa: true
 
-# Mutual TLS between nodes and routers.
+# Mutual TLS between nodes and routers. Without it, any pod that can reach port 9000 can read and change all data.
 nodeTls:
   enabled: true
   # A Secret with tls.crt, tls.key and ca.crt. The certificate must name every node (DNS:node-1, DNS:node-2, ...).
@@ -108,6 +126,8 @@ nodeTls:
 
 # Backups need an archive: either a bucket or a shared volume.
 archive:
+  # Run without backups and disaster recovery.
+  none: false
   # s3://bucket/prefix
   bucket: ""
   # The URL of an S3-compatible store. Default: Amazon S3.
@@ -124,7 +144,7 @@ archive:
   existingClaim: ""
 
 encryption:
-  # A Secret with the key file in `keys`. Pods reload it when it changes.
+  # A Secret with the key file in `keys`, which an archive requires. Pods reload it when it changes.
   existingSecret: ""
   # Declares that the storage class encrypts its volumes.
   encryptedVolumes: false

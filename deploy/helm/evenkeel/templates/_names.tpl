@@ -43,3 +43,32 @@ labels:
 {{- define "evenkeel.tlsSecret" -}}
 {{ .Values.tls.existingSecret | default (printf "%s-tls" (include "evenkeel.name" .)) }}
 {{- end }}
+
+{{/*
+The name of the Secret with the key for Prometheus, or nothing if the monitoring endpoints are public.
+
+A cluster from an earlier chart has a Prometheus without a key, so its endpoints stay as they are. Its volumes identify
+it, because they outlive `helm uninstall`.
+*/}}
+{{- define "evenkeel.monitoringSecret" -}}
+{{- $name := include "evenkeel.name" . }}
+{{- $own := (.Values.monitoring).existingSecret }}
+{{- $generated := printf "%s-monitoring" $name }}
+{{- $isPrivate := (.Values.monitoring).private }}
+{{- if kindIs "invalid" $isPrivate }}
+{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- if $own }}
+{{- $isPrivate = true }}
+{{- else if $live }}
+{{- $isPrivate = contains "EVENKEEL_MONITORING_KEY_ID" (toJson $live.spec) }}
+{{- else if lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name) }}
+{{- $isPrivate = lookup "v1" "Secret" .Release.Namespace $generated }}
+{{- else if .Values.accessKey.existingSecret }}
+{{- /* Under `helm template`, a running cluster looks like a new one, and a generated key would change on every run. */}}
+{{- fail "with accessKey.existingSecret, also set monitoring.existingSecret to a key for Prometheus, or leave /metrics and /status public with monitoring.private=false" }}
+{{- else }}
+{{- $isPrivate = true }}
+{{- end }}
+{{- end }}
+{{- if $isPrivate }}{{ $own | default $generated }}{{ end }}
+{{- end }}

@@ -124,8 +124,16 @@ env:
 {{- end }}
 {{- end }}
 
-{{/* The `env` entries for the archive. */}}
-{{- define "evenkeel.archiveEnv" -}}
+{{/* The last `env` entries of storage nodes and routers. */}}
+{{- define "evenkeel.serverEnv" -}}
+{{- $plaintext := compact (list (ternary "" "clients" .Values.tls.enabled) (ternary "" "nodes" .Values.nodeTls.enabled)) }}
+{{- with $plaintext }}
+- {name: EVENKEEL_ALLOW_PLAINTEXT, value: {{ join "," . | quote }}}
+{{- end }}
+{{- if (.Values.awsProfiles).existingSecret }}
+- {name: AWS_CONFIG_FILE, value: /run/evenkeel/aws/config}
+- {name: AWS_SHARED_CREDENTIALS_FILE, value: /run/evenkeel/aws/credentials}
+{{- end }}
 {{- with .Values.archive }}
 {{- if .bucket }}
 - {name: AWS_REGION, value: {{ quote .region }}}
@@ -142,6 +150,9 @@ env:
 {{- end }}
 {{- end }}
 {{- end }}
+{{- with .Values.env }}
+{{ toYaml . }}
+{{- end }}
 {{- end }}
 
 {{/* The `volumeMounts` entries that storage nodes and routers share. */}}
@@ -156,6 +167,9 @@ env:
 {{- end }}
 {{- if (.Values.encryption).existingSecret }}
 - {name: encryption, mountPath: /run/evenkeel/encryption, readOnly: true}
+{{- end }}
+{{- if (.Values.awsProfiles).existingSecret }}
+- {name: aws, mountPath: /run/evenkeel/aws, readOnly: true}
 {{- end }}
 {{- if .Values.archive.caConfigMap }}
 - {name: archive-ca, mountPath: /run/evenkeel/archive-ca, readOnly: true}
@@ -195,6 +209,10 @@ env:
 {{- end }}
 {{- with ($.Values.encryption).existingSecret }}
 - name: encryption
+  secret: {secretName: {{ quote . }}, defaultMode: 0440}
+{{- end }}
+{{- with ($.Values.awsProfiles).existingSecret }}
+- name: aws
   secret: {secretName: {{ quote . }}, defaultMode: 0440}
 {{- end }}
 {{- with $.Values.archive.caConfigMap }}
@@ -259,6 +277,9 @@ zone-round-trip={{ . }}
 {{- end }}
 {{- with (.Values.sites).leaderZones }}
 leader-zones={{ join "," . }}
+{{- end }}
+{{- if and (include "evenkeel.monitoringSecret" .) (not (hasKey .Values.settings "private-monitoring")) }}
+private-monitoring=true
 {{- end }}
 no-canary={{ not .Values.canary.perZone }}
 {{- range $key, $value := .Values.settings }}

@@ -5,7 +5,7 @@
 {{- $storage := .Values.storage }}
 {{- $checksum := list (include "evenkeel.storagePod" .) $storage.volumeSize $storage.storageClass | toJson | sha256sum }}
 {{- if $isArgo }}
-{{- $secrets := dict "accessKey" true "tls" .Values.tls.enabled "nodeTls" .Values.nodeTls.enabled }}
+{{- $secrets := dict "accessKey" true "tls" .Values.tls.enabled "nodeTls" .Values.nodeTls.enabled "monitoring" (include "evenkeel.monitoringSecret" .) }}
 {{- range $name, $isNeeded := $secrets }}
 {{- if and $isNeeded (not (get $.Values $name).existingSecret) }}
 {{- fail (printf "under Argo CD, every sync would replace the generated Secrets; create your own and set %s.existingSecret" $name) }}

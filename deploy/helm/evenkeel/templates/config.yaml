@@ -2,6 +2,18 @@
 {{- with .Values.archive }}
 {{- if and .bucket .existingClaim }}{{ fail "set either archive.bucket or archive.existingClaim" }}{{ end }}
 {{- if and .endpoint (not .bucket) }}{{ fail "archive.endpoint requires archive.bucket" }}{{ end }}
+{{- $hasArchive := or .bucket .existingClaim }}
+{{- if and $hasArchive .none }}{{ fail "archive.none cannot be used with archive.bucket or archive.existingClaim" }}{{ end }}
+{{- /* A running cluster may keep what it has, but an upgrade must not drop its archive or its key file. */}}
+{{- $running := dig "data" "router.properties" "" (lookup "v1" "ConfigMap" $.Release.Namespace $name) }}
+{{- $hadArchive := contains "\narchive=" $running }}
+{{- if and (not $hasArchive) (not .none) (or (not $running) $hadArchive) }}
+{{- fail "without an archive, the cluster has no backups; set archive.bucket or archive.existingClaim, or accept that with archive.none=true" }}
+{{- end }}
+{{- $hasKeys := or ($.Values.encryption).existingSecret (pick $.Values.settings "encryption-keys" "encryption-keys-command") }}
+{{- if and $hasArchive (not $hasKeys) (or (not $hadArchive) (contains "\nencryption-keys" $running)) }}
+{{- fail "the archive needs an encryption key; put a file from 'evenkeel encryption new-key' under 'keys' in a Secret, and set encryption.existingSecret" }}
+{{- end }}
 {{- end }}
 {{- if and .Values.zones.names (not .Values.zones.single) (lt (len .Values.zones.names) 3) }}
 {{- fail "zones.names must list at least three zones, unless you set zones.single" }}

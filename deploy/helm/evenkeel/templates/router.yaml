@@ -16,7 +16,7 @@ spec:
         - {{ include "evenkeel.container" $router | indent 10 | trim }}
             - {name: EVENKEEL_CONFIG, value: /etc/evenkeel/router.properties}
             {{- include "evenkeel.addressEnv" . | nindent 12 }}
-            {{- include "evenkeel.archiveEnv" . | trim | nindent 12 }}
+            {{- include "evenkeel.serverEnv" . | trim | nindent 12 }}
           args: [start]
           ports:
             - {name: client, containerPort: 8000}
@@ -39,6 +39,11 @@ metadata: {{- include "evenkeel.metadata" (list . "" "router") | nindent 2 }}
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
+  {{- if ne .Values.service.type "ClusterIP" }}
+  {{- /* With Local, a machine without a router drops connections, which the clients of an existing Service may use. */}}
+  {{- $live := lookup "v1" "Service" .Release.Namespace (include "evenkeel.name" .) }}
+  externalTrafficPolicy: {{ .Values.service.externalTrafficPolicy | default (dig "spec" "externalTrafficPolicy" "Local" $live) }}
+  {{- end }}
   selector: {{- include "evenkeel.selector" $router | nindent 4 }}
   ports:
     - {name: client, port: {{ .Values.service.port }}, targetPort: client}

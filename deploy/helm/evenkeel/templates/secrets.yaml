@@ -2,19 +2,22 @@
 {{- $name := include "evenkeel.name" . }}
 {{- $namespace := .Release.Namespace }}
 {{- $days := 3650 }}
-{{- if not .Values.accessKey.existingSecret }}
+{{- $monitoring := and (include "evenkeel.monitoringSecret" .) (not (.Values.monitoring).existingSecret) }}
+{{- range $key, $isGenerated := dict "access-key" (not .Values.accessKey.existingSecret) "monitoring" $monitoring }}
+{{- if $isGenerated }}
 ---
 apiVersion: v1
 kind: Secret
-metadata: {{- include "evenkeel.metadata" (list . "-access-key" "access-key") | nindent 2 }}
+metadata: {{- include "evenkeel.metadata" (list $ (printf "-%s" $key) $key) | nindent 2 }}
   annotations: {helm.sh/resource-policy: keep}
 data:
-  {{- with (lookup "v1" "Secret" $namespace (printf "%s-access-key" $name)).data }}
+  {{- with (lookup "v1" "Secret" $namespace (printf "%s-%s" $name $key)).data }}
   {{- toYaml . | nindent 2 }}
   {{- else }}
   AWS_ACCESS_KEY_ID: {{ printf "AKIA%s" (randAlpha 16 | upper) | b64enc }}
   AWS_SECRET_ACCESS_KEY: {{ randAlphaNum 40 | b64enc }}
   {{- end }}
+{{- end }}
 {{- end }}
 {{- if and .Values.tls.enabled (not .Values.tls.existingSecret) }}
 ---

@@ -1,5 +1,6 @@
 {{- define "evenkeel.storagePod" -}}
 {{- $storage := list . "storage" -}}
+{{- $monitoring := include "evenkeel.monitoringSecret" . -}}
 metadata: {{- include "evenkeel.serverMetadata" $storage | nindent 2 }}
 spec:
   {{- include "evenkeel.pod" $storage | nindent 2 }}
@@ -15,11 +16,17 @@ spec:
           valueFrom:
             secretKeyRef: {name: {{ include "evenkeel.accessKeySecret" . | quote }}, key: AWS_ACCESS_KEY_ID}
         - {name: EVENKEEL_INITIAL_KEY_SECRET_FILE, value: /run/evenkeel/access-key/AWS_SECRET_ACCESS_KEY}
+        {{- with $monitoring }}
+        - name: EVENKEEL_MONITORING_KEY_ID
+          valueFrom:
+            secretKeyRef: {name: {{ quote . }}, key: AWS_ACCESS_KEY_ID}
+        - {name: EVENKEEL_MONITORING_KEY_SECRET_FILE, value: /run/evenkeel/monitoring/AWS_SECRET_ACCESS_KEY}
+        {{- end }}
         {{- if and .Values.tls.enabled (not .Values.tls.privateCa) }}
         {{- /* A public CA does not certify the names of pods. */}}
         {{- include "evenkeel.addressEnv" . | nindent 8 }}
         {{- end }}
-        {{- include "evenkeel.archiveEnv" . | trim | nindent 8 }}
+        {{- include "evenkeel.serverEnv" . | trim | nindent 8 }}
       {{- if .Values.storage.maintenance }}
       {{- /* The first process of a container ignores a signal that it does not handle. */}}
       command: [sh, -c, "trap 'exit 0' TERM; sleep infinity & wait"]
@@ -35,10 +42,17 @@ spec:
       volumeMounts:
         - {name: data, mountPath: /data}
         - {name: access-key, mountPath: /run/evenkeel/access-key, readOnly: true}
+        {{- if $monitoring }}
+        - {name: monitoring, mountPath: /run/evenkeel/monitoring, readOnly: true}
+        {{- end }}
         {{- include "evenkeel.mounts" . | nindent 8 }}
   volumes:
     - name: access-key
       secret: {secretName: {{ include "evenkeel.accessKeySecret" . | quote }}}
+    {{- with $monitoring }}
+    - name: monitoring
+      secret: {secretName: {{ quote . }}}
+    {{- end }}
     {{- include "evenkeel.volumes" $storage | nindent 4 }}
 {{- end }}
 

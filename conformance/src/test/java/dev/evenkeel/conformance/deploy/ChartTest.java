@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsReader;
+import dev.evenkeel.config.TransportSettings.Port;
 import dev.evenkeel.conformance.Tool;
+import dev.evenkeel.kit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChartTest {
   private static final String OWN_SECRETS =
-      "accessKey.existingSecret=key,tls.existingSecret=tls,nodeTls.existingSecret=nodes";
+      "accessKey.existingSecret=key,tls.existingSecret=tls,nodeTls.existingSecret=nodes,"
+          + "monitoring.existingSecret=reader";
+  private static final String ENCRYPTED = "encryption.existingSecret=keys,";
 
   private final List<ControlPlane> opened = new ArrayList<>();
   private Workspace workspace;
@@ -52,7 +58,7 @@ class ChartTest {
   void upgradeAndRollbackKeepGeneratedSecrets() throws Exception {
     assertThat(helm("install evenkeel", "region=local").orFail().errors()).isEmpty();
     List<JsonNode> secrets = secrets();
-    assertThat(secrets).hasSize(3);
+    assertThat(secrets).hasSize(4);
     JsonNode installed = statefulSet();
     assertThat(Files.readString(Workspace.PROJECT.resolve("pom.xml")))
         .as("the chart's appVersion is the project's version")
@@ -76,11 +82,14 @@ class ChartTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "zones.names={a,b,c},archive.existingClaim=archive,image.pullSecrets={pull}," + OWN_SECRETS,
+        "zones.names={a,b,c},archive.existingClaim=archive,image.pullSecrets={pull},"
+            + ENCRYPTED
+            + OWN_SECRETS,
         "zones.single=true,tls.enabled=false,nodeTls.enabled=false,canary.enabled=false,argoCd=true,"
-            + "accessKey.existingSecret=key",
+            + "accessKey.existingSecret=key,monitoring.private=false",
         "archive.bucket=s3://b/p,archive.existingSecret=s3,archive.caConfigMap=ca,tls.privateCa=false,"
             + "settings.alertmanager=http://alerts:9093,service.type=LoadBalancer,"
+            + ENCRYPTED
             + OWN_SECRETS
       })
   void serverAcceptsManifestsWithoutWarnings(String values) throws Exception {
@@ -115,9 +124,85 @@ class ChartTest {
           storage.nodeNumbers.2=1                        | two pods have node number 1
           zones.names={a,b}                              | at least three zones
           archive.bucket=s3://b,archive.existingClaim=c  | set either
+          archive.none=false                             | or accept that with archive.none=true
+          archive.bucket=s3://b                          | set encryption.existingSecret
+          archive.bucket=s3://b,archive.none=true        | archive.none cannot be used
           """)
   void rejectsInvalidValues(String values, String message) throws Exception {
     assertThat(helm("template bad", values + "," + OWN_SECRETS).errors()).contains(message);
+  }
+
+  @Test
+  void anUpgradeKeepsWhatARunningClusterHas() throws Exception {
+    // These values, and the edit, give the objects of an earlier chart.
+    String archive = "archive.existingClaim=archive,service.type=NodePort";
+    helm(
+            "install kept",
+            archive
+                + ",settings.encryption-keys=file,monitoring.private=false,"
+                + "service.externalTrafficPolicy=Cluster")
+        .orFail();
+    api.send(
+        "PATCH",
+        ControlPlane.CORE + "configmaps/kept-evenkeel",
+        "{\"data\":{\"router.properties\":\"region=local\\narchive=file:/archive\"}}");
+
+    String upgrade = "upgrade kept --dry-run=server";
+    assertThat(helm(upgrade, archive).orFail().output())
+        .contains("externalTrafficPolicy: Cluster")
+        .doesNotContain("private-monitoring", "MONITORING_KEY");
+    assertThat(helm(upgrade, archive + ",monitoring.private=true").orFail().output())
+        .contains("private-monitoring=true", "name: kept-evenkeel-monitoring");
+    assertThat(helm(upgrade, "archive.none=false").errors()).contains("has no backups");
+  }
+
+  @Test
+  void aRenderedChartMustChooseItsMonitoringAndKeepsClientAddresses() throws Exception {
+    assertThat(helm("template own", "accessKey.existingSecret=key").errors())
+        .contains("set monitoring.existingSecret");
+    assertThat(helm("template own", "service.type=LoadBalancer," + OWN_SECRETS).orFail().output())
+        .contains("private-monitoring=true", "externalTrafficPolicy: Local");
+  }
+
+  @Test
+  void checkScriptRunsTheImageBesideTheServerAndReturnsItsStatus() throws Exception {
+    helm("install checked", OWN_SECRETS).orFail();
+    JsonNode spec =
+        api.get("/apis/apps/v1/namespaces/db/statefulsets/checked-evenkeel")
+            .at("/spec/template/spec");
+    ((ArrayNode) spec.path("volumes")).addObject().put("name", "data").putObject("emptyDir");
+    api.apply(
+        "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"name\":\"checked\"},\"spec\":%s}"
+            .formatted(spec));
+    String pod = ControlPlane.CORE + "pods/checked";
+    Tool script =
+        workspace
+            .tool()
+            .with("EVENKEEL_ROLLOUT_HOST", "checked.nodes.db.svc")
+            .with("EVENKEEL_ROLLOUT_VERSION", "new");
+    FutureTask<Tool.Outcome> run =
+        new FutureTask<>(() ->
+            script.run(
+                Workspace.TIMEOUT,
+                List.of(Workspace.PROJECT + "/deploy/rollout/kubectl-check.sh")));
+    Thread.startVirtualThread(run);
+
+    Await.until(
+        "the container",
+        () -> run.isDone() || api.get(pod).path("spec").has("ephemeralContainers"));
+    JsonNode check = api.get(pod).at("/spec/ephemeralContainers/0");
+    api.send(
+        "PATCH",
+        pod + "/status",
+        "{\"status\":{\"ephemeralContainerStatuses\":[{\"name\":%s,\"state\":{\"terminated\":{\"exitCode\":2}}}]}}"
+            .formatted(check.path("name")));
+
+    assertThat(run.get().exitCode()).as(run.get().errors()).isEqualTo(2);
+    assertThat(check.path("image").asText()).isEqualTo("evenkeel:new");
+    assertThat(check.path("command")).hasToString("[\"evenkeel\",\"start\",\"--check\"]");
+    for (String field : List.of("env", "volumeMounts")) {
+      assertThat(check.path(field)).isEqualTo(spec.at("/containers/0/" + field));
+    }
   }
 
   @Test
@@ -156,9 +241,13 @@ class ChartTest {
 
   @Test
   void podsGetTheirArchiveMemoryAndAddress() throws Exception {
+    workspace.run("kubectl create secret generic keys --from-literal keys=none");
+    workspace.run("kubectl create secret generic profiles --from-literal config=none");
     helm(
             "install s3",
-            "archive.bucket=s3://bucket/p,archive.accessKeyId=id,archive.secretAccessKey=secret,"
+            ENCRYPTED
+                + "awsProfiles.existingSecret=profiles,env[0].name=HTTPS_PROXY,env[0].value=http://proxy:3128,"
+                + "archive.bucket=s3://bucket/p,archive.accessKeyId=id,archive.secretAccessKey=secret,"
                 + "tls.enabled=false,nodeTls.enabled=false,zones.single=true,settings.memory=2GB")
         .orFail();
     JsonNode pod =
@@ -168,10 +257,15 @@ class ChartTest {
     assertThat(sandbox.variables())
         .containsEntry("AWS_ACCESS_KEY_ID", "id")
         .containsEntry("AWS_SECRET_ACCESS_KEY", "secret")
+        .containsEntry("HTTPS_PROXY", "http://proxy:3128")
+        .containsEntry("AWS_CONFIG_FILE", "/run/evenkeel/aws/config")
         .doesNotContainKey("EVENKEEL_HEAP");
+    assertThat(workspace.directory().resolve("pods/aws/config")).hasContent("none");
     String file = workspace.directory().resolve("pods/config/router.properties").toString();
     Settings settings = SettingsReader.open(Map.of("config", file), sandbox.variables()).read();
     assertThat(settings.archive()).isEqualTo(new ArchiveLocation.Bucket("bucket", "p", null));
+    assertThat(settings.access().isMonitoringPrivate()).isTrue();
+    assertThat(settings.access().transport().plaintext()).containsExactly(Port.values());
     assertThat(settings.monitoring().clientUrl()).hasToString("http://[fd00::1]:8000");
   }
 
@@ -297,8 +391,10 @@ class ChartTest {
         .run(Workspace.TIMEOUT, List.of("sh", file.toString()));
   }
 
+  /// Adds `archive.none` unless the values are about the archive.
   private Tool.Outcome helm(String command, String values) throws Exception {
-    return workspace.attempt("helm " + command + " " + ControlPlane.CHART + " --set " + values);
+    String all = values.contains("archive.") ? values : "archive.none=true," + values;
+    return workspace.attempt("helm " + command + " " + ControlPlane.CHART + " --set " + all);
   }
 
   private Tool.Outcome dryRun(String values) throws Exception {

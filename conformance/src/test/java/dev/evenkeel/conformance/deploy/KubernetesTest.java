@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.evenkeel.conformance.Tool;
+import dev.evenkeel.platform.encryption.EncryptionKey;
+import dev.evenkeel.platform.encryption.EncryptionKeys;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,11 +68,16 @@ class KubernetesTest {
         metadata: {name: archive}
         spec: {accessModes: [ReadWriteMany], storageClassName: "", resources: {requests: {storage: 1Gi}}}
         """);
+    EncryptionKey key = EncryptionKey.generate();
+    Path keys =
+        Files.write(
+            directory.resolve("keys"), EncryptionKeys.NONE.plus(key).activating(key).toFile());
+    workspace.run("kubectl create secret generic keys --from-file " + keys);
     workspace.run(
         "helm install evenkeel "
             + ControlPlane.CHART
             + " --set router.replicas=2,archive.existingClaim=archive,storage.minReadySeconds=3"
-            + ",storage.memory=1GB,settings.memory=600MB");
+            + ",encryption.existingSecret=keys,storage.memory=1GB,settings.memory=600MB");
     awaitRollout();
     cluster = clusterId();
     items.write(client);
