@@ -41,7 +41,7 @@ public record Cutover(
         migration.source().requireRoomForMark();
       }
       disableOutdatedTtl();
-      List<String> uncopied = UncopiedSettings.describe(migration);
+      List<String> uncopied = UncopiedSettings.settle(migration, true);
       drainAndVerify(directory, state);
       state.phase = MigrationState.Phase.SWITCHING;
       directory.write(state);
@@ -74,6 +74,7 @@ public record Cutover(
         /* source= */ migration.target(),
         /* target= */ migration.source(),
         migration.readUnits(),
+        migration.leftOut(),
         migration.reporter());
   }
 

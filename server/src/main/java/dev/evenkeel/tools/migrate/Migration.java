@@ -7,13 +7,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 
 /// One direction of a table's migration.
 ///
 /// @param readUnits the most read capacity units per second to use on the source; 0 for half of its
 ///   provisioned or maximum capacity, or no limit if it has neither
-public record Migration(RemoteTable source, RemoteTable target, long readUnits, Reporter reporter) {
+/// @param leftOut the settings of the source that the target does not need
+public record Migration(
+    RemoteTable source,
+    RemoteTable target,
+    long readUnits,
+    Set<UncopiedSettings.Essential> leftOut,
+    Reporter reporter) {
   static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /// The view type of a stream that only a migration needs.
@@ -66,7 +73,7 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
     }
     copied.put(RemoteTable.MARK, directory.id());
     target.tag(copied);
-    UncopiedSettings.describe(this).forEach(reporter::print);
+    UncopiedSettings.settle(this, false).forEach(reporter::print);
     if (!source.mark().isEmpty()) {
       throw inOtherMigration(source);
     }

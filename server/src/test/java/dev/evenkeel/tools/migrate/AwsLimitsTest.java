@@ -126,10 +126,11 @@ class AwsLimitsTest extends MigrationFixture {
                 operation.equals("UpdateTimeToLive"),
                 "ValidationException",
                 "Time to live has been modified multiple times within a fixed interval");
-    follow("--from-streams", streams);
+    migrate("--yes", "--from-streams", streams).assertExit(1, "or pass --leave-out pitr");
+    follow("--from-streams", streams, "--leave-out", "pitr");
 
     cutover("--reverse").assertExit(1, "has 50 tags; remove one");
-    Invocation cutover = cutover("--from-streams", streams);
+    Invocation cutover = cutover("--from-streams", streams, "--leave-out", "pitr");
     cutover.assertExit(0, "ready: ");
     assertThat(cutover.err())
         .contains(

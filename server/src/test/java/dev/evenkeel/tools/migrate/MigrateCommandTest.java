@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.stream.HttpStream;
 import java.net.URI;
 import java.time.Instant;
@@ -47,6 +48,47 @@ class MigrateCommandTest extends MigrationFixture {
   private static Map<String, AttributeValue> arn(SampleTable table) {
     return object("ResourceArn", "arn:aws:dynamodb:local:000000000000:table/" + table.name())
         .values();
+  }
+
+  @Test
+  void copiesPointInTimeRecoveryAndStopsForAResourcePolicy() throws Exception {
+    source.create("").fill(0, 1, 1);
+    AttributeValue recovery = object("PointInTimeRecoveryEnabled", true, "RecoveryPeriodInDays", 7);
+    source
+        .client()
+        .call(
+            "UpdateContinuousBackups",
+            object("TableName", source.name(), "PointInTimeRecoverySpecification", recovery)
+                .values());
+    String policy =
+        "{'Version':'2012-10-17','Statement':[{'Effect':'Deny','Principal':'*','Action':'dynamodb:DeleteBackup','Resource':'*'}]}";
+    source
+        .client()
+        .call(
+            "PutResourcePolicy",
+            object(
+                    "ResourceArn",
+                    arn(source).get("ResourceArn"),
+                    "Policy",
+                    policy.replace('\'', '"'))
+                .values());
+
+    migrate("--yes").assertExit(1, "or pass --leave-out policy");
+    assertThat(target.client().call("Scan", object("TableName", target.name()).values()))
+        .containsEntry("Count", AttributeValue.N.of(0));
+
+    migrate("--yes", "--leave-out", "policy").awaitOutput(FOLLOWING);
+    cutover().assertExit(1, "cannot copy the resource policy");
+    cutover("--leave-out", "policy").assertExit(0, "ready: ");
+    assertThat(
+            JsonText.text(
+                AttributeValue.M.of(
+                    target
+                        .client()
+                        .call(
+                            "DescribeContinuousBackups",
+                            object("TableName", target.name()).values()))))
+        .contains("\"PointInTimeRecoveryStatus\":\"ENABLED\"", "\"RecoveryPeriodInDays\":7");
   }
 
   @Test

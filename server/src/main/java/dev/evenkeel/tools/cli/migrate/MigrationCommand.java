@@ -15,6 +15,7 @@ import dev.evenkeel.tools.migrate.Migration;
 import dev.evenkeel.tools.migrate.MigrationException;
 import dev.evenkeel.tools.migrate.RemoteTable;
 import dev.evenkeel.tools.migrate.Reporter;
+import dev.evenkeel.tools.migrate.UncopiedSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystemException;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -91,6 +93,14 @@ abstract class MigrationCommand implements Callable<Integer> {
               + " or maximum capacity, if it has one).")
   private @Nullable Long readUnits;
 
+  @Option(
+      names = "--leave-out",
+      paramLabel = "SETTING",
+      split = ",",
+      description =
+          "Continue although the target is missing these settings: pitr, policy or kinesis.")
+  private Set<UncopiedSettings.Essential> leftOut = Set.of();
+
   private final CommandContext context;
   private final List<CredentialSource> credentials = new ArrayList<>();
 
@@ -141,6 +151,7 @@ abstract class MigrationCommand implements Callable<Integer> {
                       reporter),
                   target),
               Objects.requireNonNullElse(readUnits, 0L),
+              leftOut,
               reporter));
       return ExitCodes.OK;
     } catch (MigrationException e) {
