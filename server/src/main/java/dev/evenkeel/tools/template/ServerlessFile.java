@@ -44,8 +44,8 @@ final class ServerlessFile {
         section.apply(name).putAll(members(required(at(required(part), name))));
       }
     }
-    AttributeValue stack = variables.stackName();
-    section.apply("Parameters").put("AWS::StackName", object("Default", stack));
+    AttributeValue prefix = variables.functionPrefix();
+    section.apply("Parameters").put("AWS::StackName", object("Default", variables.stackName()));
     for (AttributeValue part : parts(variables.self("functions"))) {
       List<AttributeValue> needed = new ArrayList<>(List.of(part));
       for (AttributeValue function : members(part).values()) {
@@ -59,7 +59,7 @@ final class ServerlessFile {
                   file, "left out functions or events: " + text(at(each, Intrinsics.UNRESOLVED))));
       members(part)
           .forEach((name, function) ->
-              section.apply("Resources").put("function:" + name, function(name, function, stack)));
+              section.apply("Resources").put("function:" + name, function(name, function, prefix)));
     }
     addSeeds(file, variables.self("custom"), project);
     Map<String, AttributeValue> template = new HashMap<>();
@@ -73,7 +73,7 @@ final class ServerlessFile {
   }
 
   private static AttributeValue function(
-      String name, AttributeValue function, AttributeValue stack) {
+      String name, AttributeValue function, AttributeValue prefix) {
     Map<String, AttributeValue> events = new LinkedHashMap<>();
     for (AttributeValue event : elements(at(function, "events"))) {
       if (has(event, "stream") && !text(at(event, "stream", "type")).equals("kinesis")) {
@@ -85,7 +85,7 @@ final class ServerlessFile {
     AttributeValue deployed =
         has(function, "name")
             ? at(function, "name")
-            : object("Fn::Join", List.of(new S("-"), new L(List.of(stack, new S(name)))));
+            : object("Fn::Join", List.of(new S("-"), new L(List.of(prefix, new S(name)))));
     return object(
         "Type",
         "AWS::Serverless::Function",

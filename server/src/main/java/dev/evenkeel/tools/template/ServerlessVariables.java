@@ -241,8 +241,13 @@ final class ServerlessVariables {
     return Null.INSTANCE;
   }
 
-  /// Returns the name that the framework gives to a stack, which begins those of its functions.
   AttributeValue stackName() throws SyntaxException {
+    AttributeValue given = self("provider.stackName");
+    return given instanceof Null ? functionPrefix() : given;
+  }
+
+  /// Returns the start of the functions' default names, which ignore `provider.stackName`.
+  AttributeValue functionPrefix() throws SyntaxException {
     return resolve(new S("${self:service}-${sls:stage}"));
   }
 }
