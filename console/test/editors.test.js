@@ -153,6 +153,31 @@ test('asks for the decimal separator, and rejects a row with an extra cell', { s
   assert.deepEqual((await stored(table)).map((item) => item.price.N), ['1234', '2500']);
 });
 
+test('every doubt about a file has a control that settles it', { skip }, async () => {
+  const table = await open();
+  const text = 'id,,price,version,city\na,0,5,1.10,\xA3\xF3d\x9F\nb,1,N/A,1.1,Porto\n';
+  await choose({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') });
+  await page.getByText(/line 2: invalid UTF-8.*choose the encoding$/).waitFor();
+  await page.getByLabel('Encoding').selectOption('windows-1250');
+  await page.getByText(/has no name.*select "Skip unnamed columns"/).waitFor();
+  await page.getByLabel('Skip unnamed columns').check();
+  await page.getByText(/enter such cells under "No value", or choose the column's type$/).waitFor();
+  await page.getByLabel('No value').fill('- N/A');
+  await page.getByText(/would become the same number.*; choose the column's type$/).waitFor();
+  await page.getByLabel('Type of version').selectOption('string');
+  await finishImport();
+  assert.deepEqual(await stored(table), [
+    { id: { S: 'a' }, price: { N: '5' }, version: { S: '1.10' }, city: { S: 'Łódź' } },
+    { id: { S: 'b' }, version: { S: '1.1' }, city: { S: 'Porto' } }]);
+
+  const other = await open();
+  await choose(`${INPUTS}scan-truncated.json`);
+  await page.getByText(/the scan is incomplete.*select "Accept a partial scan"/).waitFor();
+  await page.getByLabel('Accept a partial scan').check();
+  await finishImport();
+  assert.equal((await stored(other)).length, 1);
+});
+
 test('changing a type and changing it back keeps the value', { skip }, async () => {
   const item = { id: { S: 'one' }, m: { M: { x: { S: '1' } } }, s: { S: 'hello' }, mark: { S: '' } };
   const table = await open([item]);

@@ -1,7 +1,6 @@
 package dev.evenkeel.conformance;
 
 import static dev.evenkeel.conformance.Values.item;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -303,7 +302,7 @@ class BucketTransferTest {
   void everyRejectedLineIsListed() throws Exception {
     String keyless =
         IntStream.range(0, 1_500).mapToObj(i -> "," + i + "\r\n").collect(Collectors.joining());
-    put("csv/1", Zstd.compress(("p,v\r\nk,first\r\n" + keyless).getBytes(UTF_16)));
+    put("csv/1", Zstd.compress(("p,v\r\nk,first\r\n" + keyless).getBytes(UTF_8)));
     put("csv/2", Zstd.compress(("p,v\nk,last\nlarge," + "x".repeat(410_000)).getBytes(UTF_8)));
     put("csv/3", Zstd.compress(new byte[200 << 20]));
     byte[] whole = Zstd.compress("p,v\ntruncated,v".getBytes(UTF_8));

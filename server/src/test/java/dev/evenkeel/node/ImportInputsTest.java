@@ -52,8 +52,7 @@ class ImportInputsTest extends NodeCommands {
       strings = {
         "{'id':'a','v':1}\n{\n'id':'b',\n'name':'Bob,\n'friends':[\n{'id':'x'},\n{'id':'a'}\n]\n}\n",
         "{'id':'a','v':1}\n{'id':'b','name':'Bob,'friend':\n{'id':'a'}\n}\n",
-        "{'id':'a','v':1}\n{'id':'b','m':{'x':1}}\n,'v':2}\n",
-        "[{'id':'a','v':1},\n{'id':'b','m':{'x':1}},'v':2},\n{'id':'c'}]"
+        "{'id':'a','v':1}\n{'id':'b','m':{'x':1}}\n,'v':2}\n"
       })
   void noPartOfAMalformedRecordIsWritten(String text) throws IOException {
     assertThat(importText(text)).isNotZero();
@@ -108,29 +107,23 @@ class ImportInputsTest extends NodeCommands {
     run("drop", "things", "--yes");
     run("create", "things", "Count:N");
     String both = "{'Count':1,'Items':[{'Count':{'N':'7'}}]}";
-    assertThat(importText(both)).isEqualTo(6);
+    assertFails(both, "line 1: this object could be an item or a Scan response; pass --format");
     assertThat(importText(both, "--format", "dynamodb")).isZero();
     assertThat(items()).containsExactly("{'Count':7}");
     assertThat(importText(both, "--format", "plain")).isZero();
     assertThat(items()).hasSize(2);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "\n{'id':'1','stock':{'S':'3'},'wind':[{'N':'12'}]}",
-        "id,stock,wind\n1,'{''S'':''3''}','[{''N'':''12''}]'"
-      })
-  void typeLookalikesAreReportedOrKept(String text) throws IOException {
+  @Test
+  void aCsvCellInDynamoDbJsonIsReportedOrKept() throws IOException {
+    String text = "id,stock,wind\n1,'{''S'':''3''}','[{''N'':''12''}]'";
+    String wind = "'wind':[{'M':{'N':{'S':'12'}}}]}";
     assertThat(importText(text)).isZero();
-    assertThat(messages)
-        .contains("2 values", "'stock' (line 2), 'wind' (line 2)", "--format plain");
-    assertThat(items()).containsExactly("{'id':'1','stock':'3','wind':[12]}");
+    assertThat(messages).contains("column 'stock'", "--format plain");
+    assertThat(items()).containsExactly("{'id':'1','stock':'3'," + wind);
     assertThat(importText(text, "--format", "plain")).isZero();
     assertThat(messages).doesNotContain("warning");
-    assertThat(items())
-        .containsExactly(
-            "{'id':'1','stock':{'M':{'S':{'S':'3'}}},'wind':[{'M':{'N':{'S':'12'}}}]}");
+    assertThat(items()).containsExactly("{'id':'1','stock':{'M':{'S':{'S':'3'}}}," + wind);
   }
 
   @Test
@@ -144,14 +137,15 @@ class ImportInputsTest extends NodeCommands {
     assertFails("id,a,a\n1,x,y\n", "line 1: duplicate column 'a'");
     assertFails("id,n\n1,K\u00C3\u00B6ln\n2,Z\u00FCrich\n", "line 3: invalid UTF-8");
     assertFails("\u00EF\u00BB\u00BFid\r\n1\r\n\u00FC\r\n", "line 3: invalid UTF-8");
-    assertFails("id\n\u0081\n", "line 2: invalid windows-1252");
+    assertFails("id\n\u0081\n", "line 2: invalid UTF-8");
     assertFails("PK\3\4....xl/workbook.xml", "this is an Excel workbook; save it as CSV");
-    assertThat(items()).isEmpty();
+    assertFails("{\0'\0i\0d\0'\0:\0001\0}\0", "line 1: invalid UTF-8");
     assertFails("[\n{'id':'1'},\n{'id':'2'},\n]", "line 3: trailing comma before ]");
-    assertThat(messages).contains("stopped after 2 items");
-    assertThat(items()).hasSize(2);
+    assertThat(importText("[{'id':'a'},\n{'id':'b','m':{'x':1}},'v':2},\n{'id':'c'}]"))
+        .isEqualTo(2);
     assertFails("[\n{'id':'1'}\n{'id':'2'}]", "line 3: missing comma");
     assertFails("[\n{'id':'1'}", "line 2: the file ends before the closing ]");
+    assertThat(items()).isEmpty();
   }
 
   @Test
@@ -172,17 +166,9 @@ class ImportInputsTest extends NodeCommands {
   }
 
   @Test
-  void changedOrIgnoredCellsAreReported() throws IOException {
-    assertThat(importText("ID,version,\na,1.1\nb,1.10,x\n")).isZero();
-    assertThat(messages)
-        .contains("'1.10' on line 3 lost its trailing zero; pass --types version=string")
-        .contains("column 'ID' was imported as 'id'")
-        .contains("line 2 is the first with fewer cells")
-        .contains("column 3 has no name");
-    assertThat(importText("id,version\nb,1.10\nid,version\n", "--types", "version=string"))
-        .isZero();
-    assertThat(messages).contains("line 3 repeats the header").doesNotContain("trailing zero");
-    assertThat(items()).contains("{'id':'b','version':'1.10'}");
+  void aKeyColumnMatchesInAnyCase() throws IOException {
+    assertThat(importText("ID,n\na,1\n")).isZero();
+    assertThat(messages).contains("column 'ID' was imported as 'id'");
   }
 
   @Test
@@ -256,14 +242,12 @@ class ImportInputsTest extends NodeCommands {
   }
 
   @Test
-  void scanWithoutItsLastPageCausesAWarning() throws IOException {
-    assertThat(importSample("scan-truncated.json")).isZero();
-    assertThat(messages).contains("the scan may be incomplete");
-    assertThat(items()).containsExactly("{'id':'1'}");
-    importText("{'NextToken':'a','Items':[]}");
-    assertThat(messages).contains("the scan may be incomplete");
-    importText("{'Items':[],'LastEvaluatedKey': null}");
-    assertThat(messages).doesNotContain("warning");
+  void scanWithoutItsLastPageStops() throws IOException {
+    assertThat(importSample("scan-truncated.json")).isEqualTo(2);
+    assertThat(messages).contains("the scan is incomplete");
+    assertThat(items()).isEmpty();
+    assertFails("{'NextToken':'a','Items':[]}", "line 1: the last page has");
+    assertThat(importText("{'Items':[],'LastEvaluatedKey': null}")).isZero();
   }
 
   @Test

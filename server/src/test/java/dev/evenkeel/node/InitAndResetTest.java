@@ -265,6 +265,7 @@ class InitAndResetTest {
       Files.delete(init.resolve("things.json"));
       // Windows PowerShell redirects output as UTF-16.
       Files.writeString(init.resolve("Described.JSON"), before, UTF_16);
+      Files.writeString(init.resolve("Described.JSON.options"), "--encoding UTF-16");
       assertThat(node.run(node.root(), "reset").status()).isZero();
       String after = node.root().call("DescribeTable", "{'TableName':'things'}").body();
       String varying = "\"(\\w*Time|TableId|LatestStream\\w+|ItemCount|\\w+Bytes)\":[^,}]+";

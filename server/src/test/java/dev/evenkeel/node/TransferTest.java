@@ -1,6 +1,5 @@
 package dev.evenkeel.node;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,7 +102,7 @@ class TransferTest {
   @ValueSource(
       strings = {
         "plain",
-        "utf-16",
+        "UTF-16",
         "windows-1252",
         "mark",
         "crlf",
@@ -115,8 +114,7 @@ class TransferTest {
   void importsSpreadsheetCsvVariants(String variant) throws IOException {
     Path file =
         switch (variant) {
-          case "utf-16" -> file("a.csv", CSV, UTF_16);
-          case "windows-1252" -> file("a.csv", CSV, Charset.forName("windows-1252"));
+          case "UTF-16", "windows-1252" -> file("a.csv", CSV, Charset.forName(variant));
           case "mark" -> file("a.csv", "\uFEFF" + CSV, UTF_8);
           case "crlf" -> file("a.csv", CSV.replace("\n", "\r\n"), UTF_8);
           case "tabs" -> file("a.txt", CSV.replace(';', '\t'), UTF_8);
@@ -134,13 +132,17 @@ class TransferTest {
           }
           default -> file("a.csv", CSV, UTF_8);
         };
-    assertThat(imported(file))
+    String[] options = {};
+    if (Charset.isSupported(variant)) {
+      assertThat(run("import", "places", file.toString())).isEqualTo(2);
+      assertThat(errors()).contains("invalid UTF-8", "--encoding");
+      options = new String[] {"--encoding", variant};
+    }
+    assertThat(imported(file, options))
         .containsExactly(
-            "{'city':'Porto','country':'PT','people':231962,'price':'2,75','zip':'04000'}",
-            "{'city':'Évora','country':'PT','opened':'01/02/2024','people':53591,'price':'1,50','zip':'07000'}");
-    assertThat(errors())
-        .contains("people=number")
-        .contains("price is imported as strings because its numbers contain commas");
+            "{'city':'Porto','country':'PT','people':231962,'price':2.75,'zip':'04000'}",
+            "{'city':'Évora','country':'PT','opened':'01/02/2024','people':53591,'price':1.5,'zip':'07000'}");
+    assertThat(errors()).contains("people=number, price=number");
   }
 
   @Test
@@ -171,14 +173,14 @@ class TransferTest {
 
   @Test
   void reportsNonNumericCellInNumericColumn() throws IOException {
-    String text = "country,city,n,m\nPT,A,1,\"1,234.5\"\nPT,B,n/a,2\nPT,C,3,3\n";
+    String text = "country,city,n,m\nPT,A,1,\"1,234.5\"\nPT,B,12a,2\nPT,C,3,3\n";
     Path file = file("a.csv", text, UTF_8);
     assertThat(imported(file, "--decimal", "point"))
         .contains("{'city':'A','country':'PT','m':1234.5,'n':'1'}");
     assertThat(errors())
-        .contains("n is imported as strings because line 3 has 'n/a', which is not a number");
+        .contains("n is imported as strings because line 3 has '12a', which is not a number");
     assertThat(run("import", "places", file.toString(), "--types", "n=number")).isEqualTo(6);
-    assertThat(errors()).contains("line 3: invalid value 'n/a' in column 'n': expected number");
+    assertThat(errors()).contains("line 3: invalid value '12a' in column 'n': expected number");
   }
 
   @Test

@@ -25,6 +25,7 @@ public final class CsvReader implements Closeable {
   private String problem = "";
   private long rowLine = 1;
   private long lastLine;
+  private boolean isTerminated;
 
   /// @param line the line on which the row starts, counted from 1
   /// @param cells empty if the row is too large
@@ -59,6 +60,11 @@ public final class CsvReader implements Closeable {
     return rowLine;
   }
 
+  /// Whether the latest row ends with a line break. The last row of a truncated file does not.
+  public boolean isTerminated() {
+    return isTerminated;
+  }
+
   /// Returns the start of an error message, if the latest row spans lines. A stray quote joins the
   /// following lines to a row.
   public String extent() {
@@ -87,6 +93,7 @@ public final class CsvReader implements Closeable {
         text.takeIf(' ');
       }
     } while (separator == delimiter);
+    isTerminated = separator != TextCursor.END;
     return isTooLarge
         ? new Row(rowLine, List.of(), SizeLimits.TOO_LARGE)
         : new Row(rowLine, cells, problem);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param text the content, without a byte order mark
 /// @param isGuess whether the encoding was guessed, in which case non-ASCII characters may be wrong
 public record DecodedText(String text, boolean isGuess) {
-  static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+  private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
   /// UTF-16 is assumed if more than one in this many bytes is zero. Fewer zeros suggest a damaged
   /// file.
@@ -28,7 +28,7 @@ public record DecodedText(String text, boolean isGuess) {
           new ByteOrderMark(StandardCharsets.UTF_16BE, "\u00FE\u00FF"));
 
   /// @param bytes the byte order mark, with one character per byte
-  record ByteOrderMark(Charset encoding, String bytes) {}
+  private record ByteOrderMark(Charset encoding, String bytes) {}
 
   public static DecodedText of(byte[] file) {
     ByteOrderMark mark = mark(file);
@@ -37,7 +37,7 @@ public record DecodedText(String text, boolean isGuess) {
   }
 
   /// Detects the likely encoding from the first bytes of a file.
-  static ByteOrderMark mark(byte[] file) {
+  private static ByteOrderMark mark(byte[] file) {
     String beginning =
         new String(file, 0, Math.min(file.length, Integer.BYTES), StandardCharsets.ISO_8859_1);
     return MARKS.stream()

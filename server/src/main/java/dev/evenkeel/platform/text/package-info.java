@@ -1,4 +1,4 @@
-/// Decodes text files written by users, in whichever encoding their editor chose.
+/// Decodes text files written by users. [DecodedText] detects the encoding of settings and keys:
 ///
 /// ```
 /// BOM      EF BB BF ─▶ UTF-8     FF FE, FE FF ─▶ UTF-16     with 00 00 ─▶ UTF-32
@@ -9,8 +9,7 @@
 /// Callers should check [DecodedText#isGuess] and ask the user to save the file as UTF-8 rather
 /// than, for example, open the wrong directory.
 ///
-/// [FileEncoding] detects the encoding of files that are too large to hold in memory. [Decoding]
-/// finds the lines of such a file that are invalid in a given encoding.
+/// A wrong guess would change stored values, so [StrictText] reads items only in a given encoding.
 ///
 /// Interpreting the text is left to the callers, which get their JSON parsers from [JsonParsers].
 @NullMarked

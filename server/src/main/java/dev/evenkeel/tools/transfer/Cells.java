@@ -4,6 +4,9 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.transfer.ReadingOptions.Decimal;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +18,58 @@ final class Cells {
   private static final String FORMULA = "=+-@\t\r";
 
   /// A spreadsheet's exponent always has a sign, unlike the part number `1E5`.
-  static final String EXPONENT = "([eE][-+]\\d+)?";
+  private static final String EXPONENT = "([eE][-+]\\d+)?";
 
-  /// Excludes plus signs and leading zeros, which indicate phone numbers and postal codes.
-  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?" + EXPONENT);
+  private static final Pattern WITH_POINT = notation(",", "\\.");
+  private static final Pattern WITH_COMMA = notation(".", ",");
+
+  /// What people, spreadsheets and databases write in place of a missing value, in lower case.
+  private static final Set<String> MARKERS =
+      Set.of(
+          "n/a", "na", "n.a.", "#n/a", "<na>", "null", "(null)", "none", "nil", "nan", "\\n", "-",
+          "--", "–", "—", "?", ".", "..", "#div/0!", "#value!", "#ref!", "#num!", "#name?",
+          "#null!");
+
+  private static final int MARKER_CHARS_MAX = 7;
 
   private static final Pattern SIGNED = Pattern.compile("[-+]?\\d+(\\.\\d+)?");
 
   private static final int BRIEF_CHARS = 60;
 
   private Cells() {}
+
+  /// Excludes plus signs and leading zeros, which indicate phone numbers and postal codes. Phone
+  /// numbers also have groups of three digits, so an ordinary space groups only before a fraction.
+  private static Pattern notation(String grouping, String separator) {
+    String groups =
+        "([" + grouping + "'’\u00A0\u202F]\\d{3}){1,12}|( \\d{3}){1,12}(?=" + separator + ")";
+    return Pattern.compile(
+        "-?(0|[1-9]\\d*+|[1-9]\\d{0,2}(" + groups + "))(" + separator + "\\d++)?" + EXPONENT);
+  }
+
+  /// Returns a number in DynamoDB's notation, or null if the content is none with this separator.
+  static @Nullable String number(String content, Decimal decimal) {
+    boolean isPoint = decimal == Decimal.POINT;
+    if (!(isPoint ? WITH_POINT : WITH_COMMA).matcher(content).matches()) {
+      return null;
+    }
+    StringBuilder digits = new StringBuilder(content.length());
+    for (int at = 0; at < content.length(); at++) {
+      char next = content.charAt(at);
+      if (next == (isPoint ? '.' : ',')) {
+        digits.append('.');
+      } else if (Character.isLetterOrDigit(next) || next == '-' || next == '+') {
+        digits.append(next);
+      }
+    }
+    return digits.toString();
+  }
+
+  /// Whether the content usually stands for a missing value.
+  static boolean isMarker(String content) {
+    return content.length() <= MARKER_CHARS_MAX
+        && MARKERS.contains(content.toLowerCase(Locale.ROOT));
+  }
 
   /// The type of a column's cells.
   enum Kind {
@@ -46,10 +91,12 @@ final class Cells {
     }
   }
 
-  /// Infers the type of a single cell.
+  /// Infers the type of a single cell. A number may have either decimal separator.
   static Kind kind(String cell) {
     String content = cell.strip();
-    if (NUMBER.matcher(content).matches() && DynamoJson.number(content) != null) {
+    String digits = number(content, Decimal.POINT);
+    digits = digits == null ? number(content, Decimal.COMMA) : digits;
+    if (digits != null && DynamoJson.number(digits) != null) {
       return Kind.NUMBER;
     }
     if (content.equalsIgnoreCase("true") || content.equalsIgnoreCase("false")) {

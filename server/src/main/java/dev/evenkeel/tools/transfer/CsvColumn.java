@@ -1,40 +1,45 @@
 package dev.evenkeel.tools.transfer;
 
+import static dev.evenkeel.tools.transfer.ReadingOptions.flag;
+
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.transfer.Cells.Kind;
 import dev.evenkeel.tools.transfer.ReadingOptions.Decimal;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A column of a CSV file. The first pass infers its type from all its cells, and the second
-/// converts them.
-///
-/// A column is numeric only if every cell is a number. Ambiguous values are never guessed: if the
-/// point in `1.234` could be a thousands separator, the user must specify the decimal separator.
+/// converts them. A column is numeric only if every cell is a number.
 final class CsvColumn {
-  private static final Pattern WITH_COMMA =
-      Pattern.compile("-?(0|[1-9]\\d*|[1-9]\\d{0,2}(\\.\\d{3})+)(,\\d+)?" + Cells.EXPONENT);
-  private static final Pattern WITH_POINT = Pattern.compile("-?[1-9]\\d{0,2}(,\\d{3})+(\\.\\d+)?");
-  private static final Pattern MAYBE_THOUSANDS = Pattern.compile("-?[1-9]\\d{0,2}(\\.\\d{3})+");
-
   private static final Pattern AMOUNT =
       Pattern.compile("-?\\p{Sc}\\h?-?\\d[\\d.,]*+|-?\\d[\\d.,]*+\\h?[\\p{Sc}%]");
-  private static final Pattern TRAILING_ZERO = Pattern.compile("-?\\d+\\.\\d*0");
+
+  /// A fraction that is not zero. `5` and `5.00` are one price, but `1.1` and `1.10` may be two
+  /// versions.
+  private static final Pattern FRACTION = Pattern.compile("-?\\d+\\.(0*+[1-9]\\d*+)");
 
   private final String name;
   private final boolean readsTypedValues;
-  private final @Nullable Decimal decimal;
+  private final List<String> noValue;
 
   /// The type dictated by the table's key or by `--types`; null if it is inferred from the cells.
   private final @Nullable Kind declared;
 
+  private final ColumnNumbers notation = new ColumnNumbers();
+  private @Nullable Decimal decimal;
   private @Nullable Kind inferred;
-  private boolean hasCommas;
-  private boolean hasOtherPoints;
-  private @Nullable String ambiguous;
+
+  /// The cells such as `N/A`, which decide no type.
+  private final SequencedSet<String> markers = new LinkedHashSet<>();
+
+  private long firstMarkerLine;
   private long numbers;
   private long others;
 
@@ -44,17 +49,22 @@ final class CsvColumn {
   /// Describes the first cell that is not a number.
   private String firstNonNumber = "";
 
-  /// The first cell that loses a trailing zero when it is stored as a number.
-  private String rewritten = "";
+  /// Has a bit for each number of digits that follows a cell's last separator.
+  private long scales;
+
+  private boolean hasTrailingZero;
 
   /// The first cell whose leading apostrophe is removed.
   private String marked = "";
 
-  private boolean hasValues;
+  /// The first cell that is a string, a number or the like in DynamoDB JSON.
+  private String typed = "";
 
-  CsvColumn(String name, @Nullable Kind declared, ReadingOptions options) {
+  /// @param noValue the cells that count as empty
+  CsvColumn(String name, @Nullable Kind declared, List<String> noValue, ReadingOptions options) {
     this.name = name;
     this.declared = declared;
+    this.noValue = noValue;
     this.decimal = options.decimal();
     this.readsTypedValues = options.format() != ReadingOptions.Format.PLAIN;
   }
@@ -63,40 +73,50 @@ final class CsvColumn {
     return name;
   }
 
-  boolean hasValues() {
-    return hasValues;
-  }
-
   Kind kind() {
     return declared != null ? declared : inferred == null ? Kind.TEXT : inferred;
   }
 
-  /// @param mayUseDecimalComma whether the file probably comes from a locale that uses decimal
-  ///   commas
-  void observe(long line, String cell, boolean mayUseDecimalComma) {
-    hasValues |= !cell.isBlank();
-    if (cell.isBlank() || name.isEmpty() || (readsTypedValues && Cells.typed(cell) != null)) {
+  ColumnNumbers notation() {
+    return notation;
+  }
+
+  /// Whether the cell gives its item no attribute. Only a string can consist of spaces.
+  boolean isAbsent(String cell) {
+    return name.isEmpty()
+        || (kind() == Kind.TEXT ? cell.isEmpty() : cell.isBlank())
+        || (!noValue.isEmpty() && noValue.contains(cell.strip()));
+  }
+
+  /// Whether the cell has the declared type. An inferred type fits every cell.
+  boolean accepts(String cell) {
+    return declared == null || declared == Kind.TEXT || isAbsent(cell) || convert(cell) != null;
+  }
+
+  void observe(long line, String cell) {
+    if (cell.isBlank() || isAbsent(cell)) {
+      return;
+    }
+    AttributeValue value = readsTypedValues ? Cells.typed(cell) : null;
+    if (value != null) {
+      if (typed.isEmpty() && !PlainJson.isTypedInPlainJson(DynamoJson.of(value))) {
+        typed = Cells.brief(cell) + " on line " + line;
+      }
       return;
     }
     String content = cell.strip();
-    if (decimal == null && mayUseDecimalComma && MAYBE_THOUSANDS.matcher(content).matches()) {
-      ambiguous =
-          ambiguous == null ? "line " + line + ": ambiguous number '" + content + "'" : ambiguous;
-    } else {
-      hasOtherPoints |= content.indexOf('.') >= 0;
+    if (Cells.isMarker(content)) {
+      firstMarkerLine = markers.isEmpty() ? line : firstMarkerLine;
+      markers.add(content);
+      return;
     }
-    boolean isComma = content.indexOf(',') >= 0 && WITH_COMMA.matcher(content).matches();
-    hasCommas |= isComma;
     boolean isMarked = Cells.isMarked(cell);
     if (isMarked && marked.isEmpty()) {
       marked = Cells.brief(cell) + " on line " + line;
     }
-    Kind kind = isMarked ? Kind.TEXT : Cells.kind(normalizeNumber(content));
+    Kind kind = isMarked ? Kind.TEXT : Cells.kind(content);
     if (kind == Kind.NUMBER) {
-      numbers++;
-      if (rewritten.isEmpty() && TRAILING_ZERO.matcher(normalizeNumber(content)).matches()) {
-        rewritten = "'" + content + "' on line " + line;
-      }
+      observeNumber(line, content);
     } else {
       firstNonNumber =
           others == 0 ? "line " + line + " has '" + Cells.brief(content) + "'" : firstNonNumber;
@@ -106,92 +126,155 @@ final class CsvColumn {
     inferred = inferred == null || inferred == kind ? kind : Kind.TEXT;
   }
 
-  /// @throws SyntaxException if the column's numbers are ambiguous
-  void validate() throws SyntaxException {
-    if (kind() == Kind.NUMBER && ambiguous != null && !hasOtherPoints) {
+  private void observeNumber(long line, String content) {
+    numbers++;
+    notation.observe(line, content);
+    int separator = Math.max(content.lastIndexOf('.'), content.lastIndexOf(','));
+    if (separator >= 0) {
+      scales |= 1L << (content.length() - separator);
+      hasTrailingZero |= content.endsWith("0");
+    }
+  }
+
+  /// Ends the first pass for the cells of this column alone.
+  void settleKind(char delimiter) {
+    if (inferred == Kind.NUMBER && !notation.areNumbers(decimal, delimiter)) {
+      inferred = Kind.TEXT;
+    }
+  }
+
+  /// @throws SyntaxException if the column has two readings
+  void settleDoubts(ColumnNumbers.Evidence file) throws SyntaxException {
+    if (declared == null && kind() != Kind.TEXT && !markers.isEmpty()) {
       throw new SyntaxException(
-          ambiguous + " in column '" + name + "'; pass --decimal comma or --decimal point");
+          "line "
+              + firstMarkerLine
+              + ": '"
+              + markers.getFirst()
+              + "' is not of type "
+              + kind()
+              + " like the other cells in column '"
+              + name
+              + "'; pass "
+              + markers.stream()
+                  .map(each -> flag("no-value", each))
+                  .collect(Collectors.joining(" "))
+              + " to leave such cells out, or "
+              + flag("types", name + "=string"));
+    }
+    if (kind() == Kind.NUMBER && decimal == null) {
+      decimal = notation.separator(name, file);
+    }
+  }
+
+  /// Whether two different cells could become one number, which takes another pass to check.
+  boolean mayMergeCells() {
+    return declared == null
+        && kind() == Kind.NUMBER
+        && hasTrailingZero
+        && Long.bitCount(scales) > 1;
+  }
+
+  /// @param values the numbers of earlier cells
+  /// @param spellings their digits, including trailing zeros
+  /// @throws SyntaxException if an earlier cell has the same number with other digits
+  void requireDistinct(long line, String cell, RepeatedKeys values, RepeatedKeys spellings)
+      throws SyntaxException {
+    @Nullable String digits = isAbsent(cell) ? null : digits(cell.strip());
+    if (digits == null || !FRACTION.matcher(digits).matches()) {
+      return;
+    }
+    String key = name + "=" + digits;
+    if (!spellings.isRepeated(key) && values.isRepeated(key.replaceFirst("0+$", ""))) {
+      throw new SyntaxException(
+          "line "
+              + line
+              + ": '"
+              + cell.strip()
+              + "' would become the same number as a different cell in column '"
+              + name
+              + "'; pass "
+              + flag("types", name + "=string")
+              + " or "
+              + flag("types", name + "=number"));
     }
   }
 
   /// Explains why a column that looks numeric is imported as strings. Empty if there is nothing to
   /// report.
   String hint() {
-    if (kind() != Kind.TEXT || declared != null) {
+    if (kind() != Kind.TEXT || declared != null || numbers == 0) {
       return "";
     }
-    if (hasCommas && decimal == null) {
-      return name
-          + " is imported as strings because its numbers contain commas (pass --decimal comma or point)";
+    if (others == 0) {
+      return name + " is imported as strings because its cells do not share a decimal separator";
     }
-    return numbers > 0 && numbers + amounts >= others - amounts
+    return numbers + amounts >= others - amounts
         ? name + " is imported as strings because " + firstNonNumber + ", which is not a number"
         : "";
   }
 
-  /// Describes how the stored values differ from the cells.
+  /// Describes the escapes of [CsvExport], which a file from elsewhere may not mean as such.
   List<String> warnings() {
-    if (kind() == Kind.NUMBER && declared == null && !rewritten.isEmpty()) {
-      return List.of(
+    List<String> warnings = new ArrayList<>();
+    if (kind() == Kind.TEXT && !marked.isEmpty()) {
+      warnings.add(
+          "column '" + name + "': removed the apostrophe that marks a string, as in " + marked);
+    }
+    if (!typed.isEmpty()) {
+      warnings.add(
           "column '"
               + name
-              + "' was imported as numbers, so "
-              + rewritten
-              + " lost its trailing zero; pass --types "
-              + name
-              + "=string to keep it, or --types "
-              + name
-              + "=number to confirm");
+              + "': read "
+              + typed
+              + " as DynamoDB JSON; pass --format plain to read maps");
     }
-    return kind() == Kind.TEXT && !marked.isEmpty()
-        ? List.of(
-            "column '" + name + "': removed the apostrophe that marks a string, as in " + marked)
-        : List.of();
+    return warnings;
   }
 
-  /// Normalizes a number to DynamoDB's notation. Other content does not become a valid number.
-  private String normalizeNumber(String content) {
-    if (decimal == Decimal.POINT && WITH_POINT.matcher(content).matches()) {
-      return content.replace(",", "");
+  private @Nullable String digits(String content) {
+    if (decimal != null) {
+      return Cells.number(content, decimal);
     }
-    if (decimal != Decimal.COMMA) {
-      return content;
+    @Nullable String withPoint = Cells.number(content, Decimal.POINT);
+    return withPoint != null ? withPoint : Cells.number(content, Decimal.COMMA);
+  }
+
+  /// A column that is declared as numeric may also have leading zeros and plus signs.
+  private @Nullable AttributeValue number(String content) {
+    @Nullable String digits = digits(content);
+    if (digits == null && decimal == Decimal.COMMA && content.indexOf('.') >= 0) {
+      return null;
     }
-    // With decimal commas, a point that is not a thousands separator makes the cell non-numeric.
-    return WITH_COMMA.matcher(content).matches()
-        ? content.replace(".", "").replace(',', '.')
-        : content.replace('.', ' ');
+    return DynamoJson.number(digits == null ? content : digits);
+  }
+
+  private @Nullable AttributeValue convert(String cell) {
+    AttributeValue value = readsTypedValues ? Cells.typed(cell) : null;
+    if (value != null) {
+      return value;
+    }
+    String content = cell.strip();
+    return switch (kind()) {
+      case TEXT -> new AttributeValue.S(Cells.text(cell));
+      case NUMBER -> number(content);
+      case BOOLEAN ->
+          Cells.kind(content) == Kind.BOOLEAN
+              ? new AttributeValue.Bool(content.equalsIgnoreCase("true"))
+              : null;
+      case JSON -> {
+        AttributeValue json = Cells.json(content);
+        yield json == null || !readsTypedValues ? json : PlainJson.value(json);
+      }
+      case BINARY -> DynamoJson.binary(content);
+    };
   }
 
   /// @throws SyntaxException if the cell does not have the column's type
-  AttributeValue value(long line, String cell, TypeConversions conversions) throws SyntaxException {
-    AttributeValue typed = readsTypedValues ? Cells.typed(cell) : null;
-    if (typed != null) {
-      conversions.compare(line, name, null, typed);
-      return typed;
-    }
-    String content = cell.strip();
-    AttributeValue value =
-        switch (kind()) {
-          case TEXT -> new AttributeValue.S(Cells.text(cell));
-          case NUMBER -> DynamoJson.number(normalizeNumber(content));
-          case BOOLEAN ->
-              Cells.kind(content) == Kind.BOOLEAN
-                  ? new AttributeValue.Bool(content.equalsIgnoreCase("true"))
-                  : null;
-          case JSON -> {
-            AttributeValue json = Cells.json(content);
-            if (json == null || !readsTypedValues) {
-              yield json;
-            }
-            AttributeValue converted = PlainJson.value(json);
-            conversions.compare(line, name, json, converted);
-            yield converted;
-          }
-          case BINARY -> DynamoJson.binary(content);
-        };
+  AttributeValue value(String cell) throws SyntaxException {
+    @Nullable AttributeValue value = convert(cell);
     if (value == null) {
-      boolean hasComma = kind() == Kind.NUMBER && WITH_COMMA.matcher(content).matches();
+      String content = cell.strip();
       throw new SyntaxException(
           "invalid value '"
               + Cells.brief(content)
@@ -199,7 +282,9 @@ final class CsvColumn {
               + name
               + "': expected "
               + kind()
-              + (hasComma ? " (pass --decimal comma for decimal commas)" : ""));
+              + (Cells.isMarker(content)
+                  ? " (pass " + flag("no-value", content) + " to leave such cells out)"
+                  : ""));
     }
     return value;
   }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +56,11 @@ final class CsvExport {
 
     void observe(AttributeValue value) {
       if (value instanceof AttributeValue.S(var text) && !text.isBlank()) {
-        Cells.Kind kind = Cells.kind(text);
-        stringKind = !hasStrings || stringKind == kind ? kind : Cells.Kind.TEXT;
+        // An import infers the type from the other cells, so those need their mark.
+        if (!Cells.isMarker(text.strip())) {
+          Cells.Kind kind = Cells.kind(text);
+          stringKind = stringKind == null || stringKind == kind ? kind : Cells.Kind.TEXT;
+        }
         hasStrings = true;
       } else if (plainKind(value) != null) {
         Cells.Kind kind = plainKind(value);
@@ -163,8 +167,11 @@ final class CsvExport {
   }
 
   String header() {
-    return BYTE_ORDER_MARK
-        + CsvText.row(columns.keySet().stream().map(CsvHeader::cell).toList(), ',');
+    return BYTE_ORDER_MARK + CsvText.row(headerCells(), ',');
+  }
+
+  private List<String> headerCells() {
+    return columns.keySet().stream().map(CsvHeader::cell).toList();
   }
 
   String row(Map<String, AttributeValue> item) {
@@ -180,6 +187,11 @@ final class CsvExport {
         cells.add(value.type() == table.types().get(name) ? keyCell(value) : Cells.withType(value));
       }
     });
+    String key = columns.firstEntry().getKey();
+    if (cells.getFirst().contains(CsvHeader.cell(key))
+        && CsvHeader.isRepeat(headerCells(), cells)) {
+      cells.set(0, Cells.withType(Objects.requireNonNull(item.get(key))));
+    }
     return CsvText.row(cells, ',');
   }
 

@@ -103,6 +103,20 @@ record CsvHeader(
     return name(cell).equals(name) ? cell : Cells.withType(new AttributeValue.S(name));
   }
 
+  /// Whether a row repeats the header, as in concatenated files, where a byte order mark may
+  /// precede it. In a file with one column, a key may well equal the column's name.
+  static boolean isRepeat(List<String> header, List<String> row) {
+    if (row.size() != header.size()) {
+      return false;
+    }
+    String first = header.getFirst();
+    boolean isMarked =
+        row.getFirst().startsWith("\uFEFF")
+            && List.of(first, '"' + first + '"').contains(row.getFirst().substring(1));
+    return (isMarked || (row.size() > 1 && row.getFirst().equals(first)))
+        && row.subList(1, row.size()).equals(header.subList(1, header.size()));
+  }
+
   static SyntaxException missing(ItemFile file, TableShape table) {
     String first = file.beginning().strip().lines().findFirst().orElse("");
     return new SyntaxException(

@@ -17,44 +17,144 @@ import org.jspecify.annotations.Nullable;
 /// Reads items from a CSV file saved by a spreadsheet or by [CsvExport]. Each row below the header
 /// is one item.
 final class CsvItems implements ItemSource {
-  private final CsvReader rows;
   private final CsvHeader header;
   private final List<CsvColumn> columns;
-  private final TypeConversions conversions = new TypeConversions();
+  private final List<Integer> keyColumns;
+  private CsvReader rows;
+  private long repeatedHeaders;
 
-  /// The line of the first data row that equals the header, or 0.
-  private long repeatedHeaderLine;
+  private interface Observer {
+    void observe(CsvReader.Row row) throws SyntaxException;
+  }
 
-  /// The line of the first row with fewer cells than the header, or 0. The file may be truncated.
-  private long shortRowLine;
-
-  private CsvItems(CsvReader rows, CsvHeader header, List<CsvColumn> columns) {
+  private CsvItems(CsvReader rows, CsvHeader header, List<CsvColumn> columns, TableShape table) {
     this.rows = rows;
     this.header = header;
     this.columns = columns;
+    this.keyColumns = table.keys().stream().map(header.names()::indexOf).toList();
   }
 
-  /// Opens the file, first reading it once to infer the column types.
+  /// Opens the file, first reading it to infer the column types.
   ///
-  /// @throws SyntaxException if a column is ambiguous
+  /// @throws SyntaxException if the file has two readings
   static CsvItems open(ItemFile file, CsvHeader header, TableShape table, ReadingOptions options)
       throws IOException, SyntaxException {
     List<CsvColumn> columns = new ArrayList<>();
     for (String name : header.names()) {
-      columns.add(new CsvColumn(name, declaredKind(name, table, options), options));
+      List<String> noValue = table.keys().contains(name) ? List.of() : options.noValue();
+      columns.add(new CsvColumn(name, declaredKind(name, table, options), noValue, options));
     }
     requireKnown(options, header.names());
-    try (CsvReader first = header.dataRows(file)) {
-      for (CsvReader.Row row = first.next(); row != null; row = first.next()) {
-        for (int at = 0; at < columns.size(); at++) {
-          columns.get(at).observe(row.line(), row.cell(at), header.delimiter() == ';');
-        }
+    CsvItems items = new CsvItems(header.dataRows(file), header, columns, table);
+    try {
+      items.infer(file, options);
+      return items;
+    } catch (IOException | SyntaxException e) {
+      items.close();
+      throw e;
+    }
+  }
+
+  private void infer(ItemFile file, ReadingOptions options) throws IOException, SyntaxException {
+    pass(
+        file,
+        row -> {
+          for (int at = 0; at < columns.size(); at++) {
+            if (!options.skipsUnnamed()) {
+              requireNamed(row, at);
+            }
+            columns.get(at).observe(row.line(), row.cell(at));
+          }
+        });
+    columns.forEach(column -> column.settleKind(header.delimiter()));
+    ColumnNumbers.Evidence evidence =
+        ColumnNumbers.Evidence.of(
+            header.delimiter(),
+            columns.stream()
+                .filter(column -> column.kind() == Kind.NUMBER)
+                .map(CsvColumn::notation)
+                .toList());
+    for (CsvColumn column : columns) {
+      column.settleDoubts(evidence);
+    }
+    if (columns.stream().anyMatch(CsvColumn::mayMergeCells)) {
+      RepeatedKeys values = new RepeatedKeys();
+      RepeatedKeys spellings = new RepeatedKeys();
+      pass(
+          file,
+          row -> {
+            for (int at = 0; at < columns.size(); at++) {
+              if (columns.get(at).mayMergeCells()) {
+                columns.get(at).requireDistinct(row.line(), row.cell(at), values, spellings);
+              }
+            }
+          });
+    }
+  }
+
+  /// Visits the rows that will become items, and rewinds. A rejected row must decide nothing.
+  private void pass(ItemFile file, Observer observer) throws IOException, SyntaxException {
+    repeatedHeaders = 0;
+    for (CsvReader.Row row = rows.next(); row != null; row = rows.next()) {
+      if (isHeader(row)) {
+        repeatedHeaders++;
+      } else if (isItem(row)) {
+        observer.observe(row);
       }
     }
-    for (CsvColumn column : columns) {
-      column.validate();
+    rows.close();
+    rows = header.dataRows(file);
+  }
+
+  private boolean isHeader(CsvReader.Row row) {
+    return CsvHeader.isRepeat(header.row().cells(), row.cells());
+  }
+
+  private boolean isItem(CsvReader.Row row) {
+    for (int at = 0; at < columns.size(); at++) {
+      CsvColumn column = columns.get(at);
+      if (!column.accepts(row.cell(at))
+          || (column.isAbsent(row.cell(at)) && keyColumns.contains(at))) {
+        return false;
+      }
     }
-    return new CsvItems(header.dataRows(file), header, columns);
+    return problem(row).isEmpty();
+  }
+
+  private void requireNamed(CsvReader.Row row, int at) throws SyntaxException {
+    if (columns.get(at).name().isEmpty()
+        && !row.cell(at).isBlank()
+        && !header.row().cell(at).equals(CsvHeader.REASON)) {
+      throw new SyntaxException(
+          "line "
+              + row.line()
+              + ": '"
+              + Cells.brief(row.cell(at))
+              + "' is in column "
+              + (at + 1)
+              + ", which has no name; name it in the header, or pass --skip-unnamed");
+    }
+  }
+
+  /// Some spreadsheets omit a row's last empty cells, so a short row is suspect only if the file
+  /// ends within it.
+  private String problem(CsvReader.Row row) {
+    int cells = row.cells().size();
+    if (!row.problem().isEmpty() || cells == columns.size()) {
+      return row.problem();
+    }
+    String mismatch =
+        "the row has "
+            + cells
+            + (cells == 1 ? " cell" : " cells")
+            + " but the header has "
+            + columns.size();
+    if (cells > columns.size()) {
+      return mismatch;
+    }
+    boolean omitsNames =
+        !header.names().subList(cells, columns.size()).stream().allMatch(String::isEmpty);
+    return omitsNames && !rows.isTerminated() ? mismatch + "; the file may be truncated" : "";
   }
 
   private static @Nullable Kind declaredKind(String name, TableShape table, ReadingOptions options)
@@ -113,6 +213,11 @@ final class CsvItems implements ItemSource {
         + delimiterName
         + (header.isSpaced() ? " and spaces" : "")
         + (above == 0 ? "" : ", " + above + (above == 1 ? " row" : " rows") + " above the header")
+        + (repeatedHeaders == 0
+            ? ""
+            : ", the header repeated in "
+                + repeatedHeaders
+                + (repeatedHeaders == 1 ? " row" : " rows"))
         + (kinds.isEmpty()
             ? "; all columns are strings"
             : "; " + kinds + ", all other columns are strings")
@@ -122,6 +227,9 @@ final class CsvItems implements ItemSource {
   @Override
   public @Nullable Entry next() throws IOException, SyntaxException {
     CsvReader.Row row = rows.next();
+    while (row != null && isHeader(row)) {
+      row = rows.next();
+    }
     if (row == null) {
       return null;
     }
@@ -133,34 +241,23 @@ final class CsvItems implements ItemSource {
   }
 
   private AttributeValue.M item(CsvReader.Row row) throws SyntaxException {
-    if (!row.problem().isEmpty()) {
-      throw new SyntaxException(row.problem());
+    String problem = problem(row);
+    if (!problem.isEmpty()) {
+      throw new SyntaxException(problem);
     }
-    if (row.cells().size() > columns.size()) {
-      throw new SyntaxException(
-          "the row has " + row.cells().size() + " cells but the header has " + columns.size());
-    }
-    if (shortRowLine == 0 && row.cells().size() < columns.size()) {
-      shortRowLine = row.line();
-    }
-    if (repeatedHeaderLine == 0 && repeatsHeader(row)) {
-      repeatedHeaderLine = row.line();
+    for (int at : keyColumns) {
+      if (row.cell(at).isEmpty()) {
+        throw KeyText.missing(columns.get(at).name());
+      }
     }
     SequencedMap<String, AttributeValue> item = new LinkedHashMap<>();
     for (int at = 0; at < columns.size(); at++) {
       CsvColumn column = columns.get(at);
-      if (!row.cell(at).isEmpty() && !column.name().isEmpty()) {
-        item.put(column.name(), column.value(row.line(), row.cell(at), conversions));
+      if (!column.isAbsent(row.cell(at))) {
+        item.put(column.name(), column.value(row.cell(at)));
       }
     }
     return new AttributeValue.M(item);
-  }
-
-  /// In concatenated files, a byte order mark may precede the first cell.
-  private boolean repeatsHeader(CsvReader.Row row) {
-    List<String> expected = header.row().cells();
-    return row.cell(0).replace("\uFEFF", "").equals(expected.getFirst())
-        && row.cells().subList(1, row.cells().size()).equals(expected.subList(1, expected.size()));
   }
 
   @Override
@@ -178,7 +275,7 @@ final class CsvItems implements ItemSource {
 
   @Override
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>(conversions.warnings());
+    List<String> warnings = new ArrayList<>();
     for (int at = 0; at < columns.size(); at++) {
       CsvColumn column = columns.get(at);
       String title = header.row().cell(at);
@@ -187,15 +284,7 @@ final class CsvItems implements ItemSource {
         if (!title.equals(column.name()) && !title.equals(CsvHeader.cell(column.name()))) {
           warnings.add("column '" + title + "' was imported as '" + column.name() + "'");
         }
-      } else if (column.hasValues() && !title.equals(CsvHeader.REASON)) {
-        warnings.add("column " + (at + 1) + " has no name, so its values were not imported");
       }
-    }
-    if (shortRowLine > 0) {
-      warnings.add("line " + shortRowLine + " is the first with fewer cells than the header");
-    }
-    if (repeatedHeaderLine > 0) {
-      warnings.add("line " + repeatedHeaderLine + " repeats the header and was read as an item");
     }
     return warnings;
   }

@@ -39,8 +39,8 @@ import tools.jackson.core.JsonGenerator;
 /// Exports a table to a file with a parallel scan.
 ///
 /// Pages are written to a temporary file, which is renamed when it is complete. A [ResumePoint]
-/// records each segment's position and the file's length at that point. An interrupted export
-/// truncates the file to that length and resumes.
+/// records each segment's position and the file's length at that point. A resumed export truncates
+/// the file to that length and continues.
 public final class Export {
   /// The extension of a compressed file.
   public static final String GZIP = ".gz";
@@ -112,23 +112,24 @@ public final class Export {
     }
   }
 
-  /// Writes the table to a file, resuming an interrupted run of the same export. A name that ends
-  /// in `.gz` selects gzip compression.
+  /// Writes the table to a file. A name that ends in `.gz` selects gzip compression.
   ///
+  /// @param resumes whether to keep the pages of an interrupted run, whose items may be outdated
   /// @param onResume called with the number of items already exported, if the export resumes
-  public void run(Path file, LongConsumer onResume)
+  public void run(Path file, boolean resumes, LongConsumer onResume)
       throws IOException, ClientException, InterruptedException {
     try (ExportLock _ = ExportLock.acquire(file)) {
-      write(file, onResume);
+      write(file, resumes, onResume);
     }
   }
 
-  private void write(Path file, LongConsumer onResume)
+  private void write(Path file, boolean resumes, LongConsumer onResume)
       throws IOException, ClientException, InterruptedException {
     Path part = file.resolveSibling(file.getFileName() + ".part");
     ResumePoint resumePoint =
         new ResumePoint(file, client, table, form + (isConsistent ? "" : ", eventual"));
-    Map<String, AttributeValue> before = Files.exists(part) ? resumePoint.read() : Map.of();
+    Map<String, AttributeValue> before =
+        resumes && Files.exists(part) ? resumePoint.read() : Map.of();
     if (before.isEmpty() || Files.size(part) < Responses.number(before.get(BYTES))) {
       // The saved state must not outlive the pages that it describes.
       resumePoint.remove();

@@ -13,7 +13,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -48,8 +47,8 @@ public final class FileParser {
 
   /// Returns a JSON object with `items`, `rejections` and a description of the file.
   ///
-  /// @param request a line of JSON with `Table`, `Format`, `Decimal`, `Encoding` and `Types`,
-  ///   followed by the file
+  /// @param request a line of JSON with `Table`, `Format`, `Decimal`, `Encoding`, `Types`,
+  ///   `NoValue`, `SkipUnnamed` and `PartialScan`, followed by the file
   /// @throws SyntaxException if the file cannot be read as a whole
   public static byte[] parse(byte[] request) throws SyntaxException {
     int end = 0;
@@ -70,24 +69,27 @@ public final class FileParser {
         for (Entry entry = source.next(); entry != null; entry = source.next()) {
           parser.add(entry);
         }
-        return parser.result(source, source.note() + opened.encodingNote());
+        return parser.result(source, source.note());
       }
     } catch (IOException _) {
       throw new SyntaxException("the file is a truncated or corrupt gzip file");
     }
   }
 
-  private static ReadingOptions options(Map<String, AttributeValue> head) {
+  private static ReadingOptions options(Map<String, AttributeValue> head) throws SyntaxException {
     String encoding = Responses.text(head.get("Encoding"));
     String decimal = Responses.text(head.get("Decimal"));
     Map<String, String> types = new LinkedHashMap<>();
     Responses.members(head.get("Types"))
         .forEach((name, type) -> types.put(name, Responses.text(type)));
     return new ReadingOptions(
-        encoding.isEmpty() ? null : Charset.forName(encoding),
+        encoding.isEmpty() ? UTF_8 : ReadingOptions.encoding(encoding),
         decimal.isEmpty() ? null : ReadingOptions.Decimal.valueOf(decimal),
         types,
-        ReadingOptions.Format.valueOf(Responses.text(head.get("Format"))));
+        ReadingOptions.Format.valueOf(Responses.text(head.get("Format"))),
+        Responses.elements(head.get("NoValue")).stream().map(Responses::text).toList(),
+        Responses.isTrue(head.get("SkipUnnamed")),
+        Responses.isTrue(head.get("PartialScan")));
   }
 
   private static byte[] decompressed(ItemFile.Content content) throws IOException, SyntaxException {

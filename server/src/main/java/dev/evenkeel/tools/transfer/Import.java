@@ -49,8 +49,19 @@ public final class Import {
     /// Reports a rejected entry. May be called from any thread.
     void onRejected(long line, String reason);
 
-    /// Reports input that was changed or left out without being rejected.
+    /// Reports input that was not stored letter for letter.
     void warn(String warning);
+  }
+
+  /// Where an import begins. The table may have changed since an interruption, so only the user can
+  /// decide to resume.
+  public enum Start {
+    /// At the first item, without recording the progress.
+    UNRECORDED,
+    /// At the first item.
+    BEGINNING,
+    /// Where an earlier run of the same import was interrupted, if there was one.
+    RESUME_POINT
   }
 
   /// The result of an import.
@@ -80,18 +91,18 @@ public final class Import {
     this.listener = listener;
   }
 
-  /// @param isResumable whether the file persists and its directory is writable
-  /// @throws SyntaxException if the file cannot be parsed as items
+  /// @throws SyntaxException before the first write, if the file is malformed or has two readings
   /// @throws ClientException if a request fails permanently; items already written remain in the
   ///   table
-  public Outcome run(
-      Path file, ReadingOptions options, boolean isResumable, TransferProgress progress)
+  public Outcome run(Path file, ReadingOptions options, Start start, TransferProgress progress)
       throws IOException, SyntaxException, ClientException, InterruptedException {
+    boolean isResumable = start != Start.UNRECORDED;
     ItemFile opened = new ItemFile(() -> Files.newInputStream(file), options, progress.bytes());
     progress.totalBytes().set(Files.size(file));
     ResumePoint resumePoint =
         new ResumePoint(file, client, table, isResumable ? job(file, options) : "");
-    Map<String, AttributeValue> before = isResumable ? resumePoint.read() : Map.of();
+    Map<String, AttributeValue> before =
+        start == Start.RESUME_POINT ? resumePoint.read() : Map.of();
     try (ItemSource source = opened.items(table, options);
         RejectFile rejectFile =
             new RejectFile(
@@ -103,10 +114,14 @@ public final class Import {
         BatchWriter writer =
             new BatchWriter(
                 BatchWriter.Action.PUT, client, table, retryTimeout, progress, rejectFile::add)) {
-      listener.onStart(source.note() + opened.encodingNote());
+      if (isResumable && before.isEmpty()) {
+        resumePoint.remove();
+      }
+      listener.onStart(source.note());
+      source.warnings().forEach(listener::warn);
       skip(source, Responses.number(before.get(ITEMS)));
       long lastCheckpointNanos = System.nanoTime();
-      for (Entry entry = next(source, writer); entry != null; entry = next(source, writer)) {
+      for (Entry entry = source.next(); entry != null; entry = source.next()) {
         entries++;
         importEntry(entry, writer, rejectFile);
         if (isResumable
@@ -120,28 +135,11 @@ public final class Import {
       writer.drain();
       table.requireNotRecreated(client.withRetryTimeout(retryTimeout));
       resumePoint.remove();
-      source.warnings().forEach(listener::warn);
       return new Outcome(
           entries,
           rejectFile.count(),
           repeated,
           rejectFile.count() == 0 ? null : rejectFile.file());
-    }
-  }
-
-  /// If the rest of the file is unreadable, finishes the pending writes and reports how far it got.
-  private @Nullable Entry next(ItemSource source, BatchWriter writer)
-      throws IOException, SyntaxException, ClientException, InterruptedException {
-    try {
-      return source.next();
-    } catch (SyntaxException error) {
-      writer.drain();
-      source.warnings().forEach(listener::warn);
-      throw new SyntaxException(
-          error.reason()
-              + "; the import stopped after "
-              + entries
-              + (entries == 1 ? " item" : " items"));
     }
   }
 

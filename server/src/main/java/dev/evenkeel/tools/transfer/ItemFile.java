@@ -1,15 +1,12 @@
 package dev.evenkeel.tools.transfer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.text.BinaryFormats;
 import dev.evenkeel.data.text.GzipMembers;
 import dev.evenkeel.data.text.RecordReader;
 import dev.evenkeel.data.text.RecordReader.Syntax;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.data.text.TextCursor;
-import dev.evenkeel.platform.text.Decoding;
-import dev.evenkeel.platform.text.FileEncoding;
+import dev.evenkeel.platform.text.StrictText;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
@@ -21,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A file of items in any supported format and encoding, optionally compressed with gzip.
+/// A file of items in any supported format, optionally compressed with gzip.
 final class ItemFile {
   private static final int BEGINNING_CHARS = 64 * 1024;
   private static final int BUFFER_BYTES = 256 * 1024;
@@ -30,7 +27,7 @@ final class ItemFile {
 
   private final Content content;
   private final boolean isCompressed;
-  private final FileEncoding fileEncoding;
+  private final Charset encoding;
   private final String beginning;
   private final AtomicLong bytesRead;
 
@@ -49,16 +46,12 @@ final class ItemFile {
     try (InputStream file = bytes()) {
       BinaryFormats.reject(file.readNBytes(BinaryFormats.PREFIX_BYTES));
     }
+    this.encoding = options.encoding();
     try (InputStream file = bytes()) {
-      FileEncoding found = FileEncoding.of(file);
-      fileEncoding =
-          options.encoding() == null
-              ? found
-              : new FileEncoding(options.encoding(), found.bomBytes(), false);
-    }
-    // Detection has already validated a file that it found to be UTF-8 without a byte order mark.
-    if (options.encoding() != null || !fileEncoding.equals(new FileEncoding(UTF_8, 0, false))) {
-      requireDecodable();
+      long invalidLine = StrictText.invalidLine(file, encoding);
+      if (invalidLine > 0) {
+        throw undecodable(invalidLine);
+      }
     }
     char[] chars = new char[BEGINNING_CHARS];
     try (Reader text = reader()) {
@@ -68,33 +61,20 @@ final class ItemFile {
       }
       beginning = new String(chars, 0, length);
     }
-  }
-
-  /// A reader would silently replace invalid bytes, and a wrong guess would garble valid UTF-8.
-  private void requireDecodable() throws IOException, SyntaxException {
-    String fix = "; save the file as UTF-8 or pass --encoding";
-    Decoding utf8 = fileEncoding.isGuess() ? decode(UTF_8) : null;
-    if (utf8 != null && utf8.nonAsciiLine() > 0) {
-      throw new SyntaxException(
-          "line "
-              + utf8.invalidLine()
-              + ": invalid UTF-8, although line "
-              + utf8.nonAsciiLine()
-              + " contains UTF-8 characters"
-              + fix);
-    }
-    long invalidLine = decode(fileEncoding.encoding()).invalidLine();
-    if (invalidLine > 0) {
-      throw new SyntaxException(
-          "line " + invalidLine + ": invalid " + fileEncoding.encoding() + fix);
+    // The zero bytes of wider encodings are valid UTF-8, but no file of items starts with them.
+    int zero = beginning.indexOf('\0');
+    if (zero == 0 || zero == 1) {
+      throw undecodable(1);
     }
   }
 
-  private Decoding decode(Charset encoding) throws IOException {
-    try (InputStream file = bytes()) {
-      file.skipNBytes(fileEncoding.bomBytes());
-      return Decoding.of(file, encoding);
-    }
+  private SyntaxException undecodable(long line) {
+    return new SyntaxException(
+        "line "
+            + line
+            + ": invalid "
+            + encoding
+            + "; save the file as UTF-8, or pass --encoding with a name such as windows-1252 or UTF-16");
   }
 
   /// Whether the content starts like a gzip file.
@@ -115,12 +95,12 @@ final class ItemFile {
 
   /// Opens a reader at the start of the text.
   Reader reader() throws IOException {
-    return fileEncoding.reader(bytes());
+    return StrictText.reader(bytes(), encoding.newDecoder());
   }
 
   /// Like [#reader], but does not count towards the progress.
   Reader uncountedReader() throws IOException {
-    return fileEncoding.reader(decompressed(content.open()));
+    return StrictText.reader(decompressed(content.open()), encoding.newDecoder());
   }
 
   /// Returns the start of the text, which is used to detect the format.
@@ -128,21 +108,14 @@ final class ItemFile {
     return beginning;
   }
 
-  /// Returns a note for the user if the encoding was guessed, otherwise an empty string.
-  String encodingNote() {
-    return fileEncoding.isGuess()
-        ? "; assuming " + fileEncoding.encoding() + " encoding (override with --encoding)"
-        : "";
-  }
-
   /// Opens the file's items, detecting the format from the content rather than the name.
   ItemSource items(TableShape table, ReadingOptions options) throws IOException, SyntaxException {
     CsvHeader header = startsWithJson() ? null : csvHeader(table, options);
     ItemSource items =
         header == null
-            ? new JsonItems(this, table, options)
+            ? JsonItems.open(this, table, options)
             : CsvItems.open(this, header, table, options);
-    // Reset the progress after the passes that detected the encoding and the column types.
+    // Reset the progress after the passes that checked the file.
     bytesRead.set(0);
     return items;
   }

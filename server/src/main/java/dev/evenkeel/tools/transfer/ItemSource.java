@@ -27,8 +27,10 @@ interface ItemSource extends Closeable {
     return Map.of();
   }
 
-  /// Describes the input that was changed or left out. Complete after the last entry.
-  List<String> warnings();
+  /// Describes the input that was not stored letter for letter.
+  default List<String> warnings() {
+    return List.of();
+  }
 
   /// Returns the extension of the reject file, which can itself be imported. The default format is
   /// JSON Lines.

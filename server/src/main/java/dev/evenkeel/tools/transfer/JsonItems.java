@@ -13,7 +13,6 @@ import dev.evenkeel.tools.client.TableShape;
 import dev.evenkeel.tools.transfer.ReadingOptions.Format;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -37,7 +36,6 @@ final class JsonItems implements ItemSource {
   private final TextCursor text;
   private final TextCursor responseText;
   private final RecordReader records;
-  private final TypeConversions conversions = new TypeConversions();
 
   /// The remaining items of the current response.
   private @Nullable RecordReader response;
@@ -46,9 +44,10 @@ final class JsonItems implements ItemSource {
   /// so they are built on demand.
   private final Queue<Supplier<Entry>> entries = new ArrayDeque<>();
 
-  private boolean isPageMissing;
+  /// The line of the latest response if it refers to a further page, or else 0.
+  private long unfinishedLine;
 
-  JsonItems(ItemFile file, TableShape table, ReadingOptions options) throws IOException {
+  private JsonItems(ItemFile file, TableShape table, ReadingOptions options) throws IOException {
     this.table = table;
     this.options = options;
     this.text = new TextCursor(file.reader());
@@ -56,40 +55,73 @@ final class JsonItems implements ItemSource {
     this.records = new RecordReader(text, Syntax.JSON_FILE);
   }
 
+  /// Opens the file, after a pass that finds whatever would stop an import halfway.
+  ///
+  /// @throws SyntaxException if the file is malformed as a whole, or has two readings
+  static JsonItems open(ItemFile file, TableShape table, ReadingOptions options)
+      throws IOException, SyntaxException {
+    if (!options.kinds().isEmpty()) {
+      throw new SyntaxException(
+          "--types applies only to CSV, but the file is JSON; remove the option");
+    }
+    try (JsonItems first = new JsonItems(file, table, options)) {
+      while (first.nextRecord() != null) {
+        // An error in a single record only rejects that record, so none is parsed yet.
+      }
+      if (first.unfinishedLine > 0 && !options.allowsPartialScan()) {
+        throw new SyntaxException(
+            "line "
+                + first.unfinishedLine
+                + ": the last page has a LastEvaluatedKey or NextToken, so the scan is incomplete; save all pages, or pass --partial-scan");
+      }
+    }
+    return new JsonItems(file, table, options);
+  }
+
   @Override
   public @Nullable Entry next() throws IOException, SyntaxException {
-    while (entries.isEmpty()) {
-      TextRecord element = response == null ? null : response.next();
-      if (element != null) {
-        parse(element);
-        continue;
-      }
-      response = null;
-      TextRecord record = records.next();
+    if (entries.isEmpty()) {
+      TextRecord record = nextRecord();
       if (record == null) {
         return null;
       }
-      open(record);
+      parse(record);
     }
     return entries.remove().get();
   }
 
-  private void open(TextRecord record) throws IOException {
+  /// Returns the next record that is not a response, or null at the end of the file.
+  private @Nullable TextRecord nextRecord() throws IOException, SyntaxException {
+    while (true) {
+      TextRecord element = response == null ? null : response.next();
+      if (element != null) {
+        return element;
+      }
+      response = null;
+      TextRecord record = records.next();
+      if (record == null || !opensResponse(record)) {
+        return record;
+      }
+    }
+  }
+
+  private boolean opensResponse(TextRecord record) throws IOException, SyntaxException {
     long itemsOffset = ScanResponse.itemsOffset(record);
     boolean hasKey = hasKey(record.members());
     if (itemsOffset < 0 || (hasKey && options.format() == Format.PLAIN)) {
-      parse(record);
-    } else if (hasKey && options.format() == Format.AUTO) {
-      reject(record, AMBIGUOUS);
-    } else {
-      while (responseText.offset() < itemsOffset) {
-        if (responseText.take() == TextCursor.END) {
-          throw new IOException("the file was truncated during the import");
-        }
-      }
-      response = RecordReader.ofArray(responseText);
-      isPageMissing = ScanResponse.hasNextPage(record);
+      return false;
     }
+    if (hasKey && options.format() == Format.AUTO) {
+      throw new SyntaxException("line " + record.line() + ": " + AMBIGUOUS);
+    }
+    while (responseText.offset() < itemsOffset) {
+      if (responseText.take() == TextCursor.END) {
+        throw new IOException("the file was truncated during the import");
+      }
+    }
+    response = RecordReader.ofArray(responseText);
+    unfinishedLine = ScanResponse.hasNextPage(record) ? record.line() : 0;
+    return true;
   }
 
   private boolean hasKey(Map<String, ?> members) {
@@ -114,7 +146,7 @@ final class JsonItems implements ItemSource {
       }
       List<WriteRequest> requests = WriteRequest.allOf(json);
       if (requests.isEmpty()) {
-        AttributeValue.M item = item(unwrapped(json), line);
+        AttributeValue.M item = item(unwrapped(json));
         entries.add(() -> Entry.of(line, List.of(source), item));
       }
       requests.forEach(request -> entries.add(() -> entry(request, line)));
@@ -126,7 +158,7 @@ final class JsonItems implements ItemSource {
   private Entry entry(WriteRequest request, long line) {
     List<String> source = List.of(request.text());
     try {
-      return Entry.of(line, source, item(request.item(table.name()), line));
+      return Entry.of(line, source, item(request.item(table.name())));
     } catch (SyntaxException error) {
       return Entry.rejected(line, source, error.reason());
     }
@@ -146,21 +178,13 @@ final class JsonItems implements ItemSource {
     return json;
   }
 
-  private AttributeValue.M item(AttributeValue.M json, long line) throws SyntaxException {
+  private AttributeValue.M item(AttributeValue.M json) throws SyntaxException {
     if (options.format() == Format.PLAIN) {
       return json;
     }
-    if (options.format() == Format.DYNAMODB
-        || json.values().values().stream().allMatch(PlainJson::hasTypeDescriptor)) {
-      return typed(json);
-    }
-    AttributeValue.M item = PlainJson.item(json);
-    if (hasKey(json.values()) && !item.equals(json)) {
-      item.values()
-          .forEach(
-              (name, value) -> conversions.compare(line, name, json.values().get(name), value));
-    }
-    return item;
+    return options.format() == Format.DYNAMODB || PlainJson.isTyped(json)
+        ? typed(json)
+        : ScanResponse.item(json);
   }
 
   private static AttributeValue.M typed(AttributeValue.M json) throws SyntaxException {
@@ -179,19 +203,6 @@ final class JsonItems implements ItemSource {
   @Override
   public String note() {
     return "JSON";
-  }
-
-  @Override
-  public List<String> warnings() {
-    List<String> warnings = new ArrayList<>(conversions.warnings());
-    if (isPageMissing) {
-      warnings.add(
-          "the last page has a LastEvaluatedKey or NextToken, so the scan may be incomplete");
-    }
-    if (!options.kinds().isEmpty() || options.decimal() != null) {
-      warnings.add("--types and --decimal apply only to CSV files and were ignored");
-    }
-    return warnings;
   }
 
   @Override

@@ -15,7 +15,7 @@ final class KeyText {
     for (String name : table.keys()) {
       AttributeValue value = item.values().get(name);
       if (value == null) {
-        throw new SyntaxException("key attribute '" + name + "' is missing");
+        throw missing(name);
       }
       if (value.type() != table.types().get(name)) {
         throw new SyntaxException(
@@ -35,5 +35,9 @@ final class KeyText {
       text.append(part.length()).append(':').append(part);
     }
     return text.toString();
+  }
+
+  static SyntaxException missing(String name) {
+    return new SyntaxException("key attribute '" + name + "' is missing");
   }
 }

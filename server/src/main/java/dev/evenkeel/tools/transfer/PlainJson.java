@@ -4,9 +4,9 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.DynamoJson;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// Converts between items and plain JSON. Strings, numbers, Booleans, null, lists and maps use
 /// their natural JSON form. The other types use DynamoDB JSON:
@@ -16,12 +16,14 @@ import java.util.Set;
 /// | set | `{"SS":["a","b"]}`, `{"NS":["1","2"]}`, `{"BS":["aGk="]}` |
 /// | binary | `{"B":"aGk="}` |
 ///
-/// DynamoDB JSON is recognized wherever it appears, so an item may be plain, typed or mixed. A map
-/// that could be mistaken for a typed value is written as `{"M":{…}}`, so every value survives a
-/// round trip.
+/// An item whose attributes all have type descriptors is in DynamoDB JSON. In any other item, an
+/// object such as `{"S":"sold out"}` is a map, because JSON has its own strings. A map that could
+/// be mistaken for a typed value is written as `{"M":{…}}`, so every value survives a round trip.
 public final class PlainJson {
   private static final Set<String> TYPES =
       Set.of("S", "N", "B", "SS", "NS", "BS", "M", "L", "BOOL", "NULL");
+
+  private static final Set<String> TYPES_IN_PLAIN_JSON = Set.of("B", "SS", "NS", "BS", "M");
 
   private PlainJson() {}
 
@@ -47,42 +49,58 @@ public final class PlainJson {
 
   /// Converts an item to plain JSON. Its attribute names are never treated as type descriptors.
   public static AttributeValue.M ofItem(AttributeValue.M item) {
-    SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
-    item.values().forEach((name, value) -> members.put(name, of(value)));
-    return new AttributeValue.M(members);
+    return withMembers(item, PlainJson::of);
   }
 
-  /// Decodes a value from plain JSON.
+  /// Whether the object has a type descriptor that [#of] writes.
+  static boolean isTypedInPlainJson(AttributeValue json) {
+    return json instanceof AttributeValue.M(var members)
+        && members.size() == 1
+        && TYPES_IN_PLAIN_JSON.contains(members.firstEntry().getKey());
+  }
+
+  /// Decodes a value that stands alone, in DynamoDB JSON or plain JSON.
   public static AttributeValue value(AttributeValue json) {
+    AttributeValue typed = DynamoJson.value(json);
+    return typed == null ? amidPlain(json) : typed;
+  }
+
+  /// Decodes an item. Most items need no conversion and are returned as they are.
+  public static AttributeValue.M item(AttributeValue.M json) {
+    if (isTyped(json)) {
+      return withMembers(json, PlainJson::value);
+    }
+    return areAllPlain(json.values().values()) ? json : withMembers(json, PlainJson::amidPlain);
+  }
+
+  /// Whether an item is in DynamoDB JSON. It may still be invalid.
+  static boolean isTyped(AttributeValue.M item) {
+    return item.values().values().stream().allMatch(PlainJson::hasTypeDescriptor);
+  }
+
+  private static AttributeValue amidPlain(AttributeValue json) {
     return switch (json) {
       case AttributeValue.M map -> {
-        AttributeValue typed = DynamoJson.value(json);
-        yield typed == null ? item(map) : typed;
+        AttributeValue typed = isTypedInPlainJson(map) ? DynamoJson.value(map) : null;
+        yield typed == null ? withMembers(map, PlainJson::amidPlain) : typed;
       }
       case AttributeValue.L(var elements) ->
-          isPlain(json)
-              ? json
-              : new AttributeValue.L(elements.stream().map(PlainJson::value).toList());
+          new AttributeValue.L(elements.stream().map(PlainJson::amidPlain).toList());
       default -> json;
     };
   }
 
-  /// Decodes an item from plain JSON. Most items need no conversion and are returned as they are.
-  public static AttributeValue.M item(AttributeValue.M json) {
-    if (areAllPlain(json.values().values())) {
-      return json;
-    }
+  private static AttributeValue.M withMembers(
+      AttributeValue.M map, UnaryOperator<AttributeValue> conversion) {
     SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
-    for (Map.Entry<String, AttributeValue> member : json.values().entrySet()) {
-      members.put(member.getKey(), value(member.getValue()));
-    }
+    map.values().forEach((name, value) -> members.put(name, conversion.apply(value)));
     return new AttributeValue.M(members);
   }
 
   private static boolean isPlain(AttributeValue json) {
     return switch (json) {
       case AttributeValue.M(var members) ->
-          DynamoJson.value(json) == null && areAllPlain(members.values());
+          !isTypedInPlainJson(json) && areAllPlain(members.values());
       case AttributeValue.L(var elements) -> areAllPlain(elements);
       default -> true;
     };

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Records a transfer's progress in a small file next to the data file, so that the same command
-/// can resume after an interruption.
+/// Records a transfer's progress in a small file next to the data file, so that `--resume` can
+/// continue after an interruption.
 final class ResumePoint {
   private static final String JOB = "job";
 

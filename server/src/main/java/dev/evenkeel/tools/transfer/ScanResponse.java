@@ -54,4 +54,18 @@ final class ScanResponse {
     }
     return plain;
   }
+
+  /// Decodes an item that [#unambiguous] may have written.
+  static AttributeValue.M item(AttributeValue.M json) {
+    AttributeValue.M item = PlainJson.item(json);
+    AttributeValue items = json.values().get(ITEMS);
+    if (items != null
+        && MEMBERS.containsAll(json.values().keySet())
+        && DynamoJson.value(items) instanceof AttributeValue.L list) {
+      SequencedMap<String, AttributeValue> members = new LinkedHashMap<>(item.values());
+      members.put(ITEMS, list);
+      return new AttributeValue.M(members);
+    }
+    return item;
+  }
 }

@@ -4,33 +4,30 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.platform.text.StrictText;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.TableShape;
 import dev.evenkeel.tools.template.Project;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads initial items as [Import] does. The options of `evenkeel import` come from a file with the
 /// additional suffix `.options`.
 record Seed(Project.Items items) {
-  private static final Pattern OPTION =
-      Pattern.compile("--(decimal|encoding|format|types)[=\\s]+(.+)");
-  private static final ReadingOptions DETECTED =
-      new ReadingOptions(null, null, Map.of(), ReadingOptions.Format.AUTO);
+  private static final Pattern OPTION = Pattern.compile("--([a-z-]+)(?:[=\\s]+(.+))?");
 
   interface Reader {
     /// @param warnings for anything that the reader changes or leaves out
@@ -49,9 +46,6 @@ record Seed(Project.Items items) {
       }
       try (ItemSource source = file.items(table, options)) {
         List<String> warnings = new ArrayList<>(source.hints());
-        if (!file.encodingNote().isEmpty()) {
-          warnings.add("not UTF-8" + file.encodingNote());
-        }
         reader.read(source, warnings);
         warnings.addAll(source.warnings());
         return warnings.stream().map(this::describe).toList();
@@ -69,13 +63,19 @@ record Seed(Project.Items items) {
         + (items.inline() == null
             ? message
             : "table " + items.table() + ", " + message.replaceAll("\\bline (?=\\d)", "item "))
-        + (message.contains(" --")
-            ? "; options belong in the file " + optionsFile(items.file())
-            : "");
+        + whereOptionsBelong(message, items.file());
+  }
+
+  private static String whereOptionsBelong(String message, Path file) {
+    return message.contains("--") ? "; options belong in the file " + optionsFile(file) : "";
   }
 
   static ItemFile open(Path file) throws SyntaxException {
-    return open(file, options(file));
+    try {
+      return open(file, options(file));
+    } catch (SyntaxException e) {
+      throw new SyntaxException(e.reason() + whereOptionsBelong(e.reason(), file));
+    }
   }
 
   private static ItemFile open(Path file, ReadingOptions options) throws SyntaxException {
@@ -89,7 +89,8 @@ record Seed(Project.Items items) {
   private static ItemFile inMemory(List<AttributeValue> items) throws IOException, SyntaxException {
     byte[] lines =
         items.stream().map(JsonText::text).collect(Collectors.joining("\n")).getBytes(UTF_8);
-    return new ItemFile(() -> new ByteArrayInputStream(lines), DETECTED, new AtomicLong());
+    return new ItemFile(
+        () -> new ByteArrayInputStream(lines), ReadingOptions.DEFAULT, new AtomicLong());
   }
 
   private static Path optionsFile(Path file) {
@@ -97,36 +98,58 @@ record Seed(Project.Items items) {
   }
 
   private static ReadingOptions options(Path file) throws SyntaxException {
+    ReadingOptions defaults = ReadingOptions.DEFAULT;
     if (!Files.exists(optionsFile(file))) {
-      return DETECTED;
+      return defaults;
     }
-    @Nullable Charset encoding = null;
+    Charset encoding = defaults.encoding();
     ReadingOptions.@Nullable Decimal decimal = null;
-    ReadingOptions.Format format = DETECTED.format();
-    Map<String, String> types = new LinkedHashMap<>();
-    for (String option : open(optionsFile(file)).beginning().strip().split("\\s(?=--)", -1)) {
+    ReadingOptions.Format format = defaults.format();
+    List<String> types = new ArrayList<>();
+    List<String> noValue = new ArrayList<>();
+    boolean skipsUnnamed = false;
+    boolean allowsPartialScan = false;
+    for (String option : optionsText(file).strip().split("\\s(?=--[a-z])", -1)) {
       Matcher parts = OPTION.matcher(option.strip());
-      String value = parts.matches() ? parts.group(2).replaceAll("^['\"]|['\"]$", "") : "";
+      boolean hasValue = parts.matches() && parts.group(2) != null;
+      String value = hasValue ? parts.group(2).replaceAll("^['\"]|['\"]$", "") : "";
       try {
-        switch (parts.matches() ? parts.group(1) : option) {
+        switch (hasValue ? parts.group(1) : option.strip()) {
           case "" -> {}
-          case "encoding" -> encoding = Charset.forName(value);
+          case "encoding" -> encoding = ReadingOptions.encoding(value);
           case "decimal" ->
               decimal = ReadingOptions.Decimal.valueOf(value.toUpperCase(Locale.ROOT));
           case "format" -> format = ReadingOptions.Format.valueOf(value.toUpperCase(Locale.ROOT));
-          case "types" ->
-              Stream.of(value.split(",", -1))
-                  .map(pair -> List.of(pair.split("=", 2)))
-                  .forEach(pair -> types.put(pair.getFirst(), pair.getLast()));
+          case "types" -> types.add(value);
+          case "no-value" -> noValue.add(value);
+          case "--skip-unnamed" -> skipsUnnamed = true;
+          case "--partial-scan" -> allowsPartialScan = true;
           default -> throw new IllegalArgumentException(option);
         }
       } catch (IllegalArgumentException _) {
         throw new SyntaxException(
             "invalid option '"
                 + option.strip()
-                + "'; use --decimal, --encoding, --format or --types as in 'evenkeel import'");
+                + "'; use those that 'evenkeel import' has for reading a file");
       }
     }
-    return new ReadingOptions(encoding, decimal, types, format);
+    return new ReadingOptions(
+        encoding,
+        decimal,
+        ReadingOptions.kinds(types),
+        format,
+        noValue,
+        skipsUnnamed,
+        allowsPartialScan);
+  }
+
+  private static String optionsText(Path file) throws SyntaxException {
+    try (InputStream in = Files.newInputStream(optionsFile(file))) {
+      return StrictText.reader(in, UTF_8.newDecoder()).readAllAsString();
+    } catch (CharacterCodingException _) {
+      throw new SyntaxException("invalid UTF-8 in " + optionsFile(file) + "; save it as UTF-8");
+    } catch (IOException e) {
+      throw new SyntaxException(optionsFile(file) + ": " + ProjectFiles.reason(e));
+    }
   }
 }

@@ -11,11 +11,12 @@
 ///
 /// - [PlainJson] is ordinary JSON. Types that JSON lacks are written as DynamoDB JSON.
 /// - Memory use does not grow with the file size. Properties of the whole file, such as its
-///   encoding and column types, are determined in a separate pass.
+///   validity and column types, are determined in separate passes.
 /// - Ambiguous input is never guessed. If a cell has two possible meanings ([Cells]), a
-///   [dev.evenkeel.data.text.SyntaxException] names the line and the option that resolves it.
-/// - No input is skipped or changed silently: a record is imported as written, rejected with a
-///   reason, or covered by a warning. [SizeLimits] bounds the memory of a single record.
+///   [dev.evenkeel.data.text.SyntaxException] names the line and the option that resolves it. It is
+///   thrown before the first write.
+/// - No input is skipped or changed silently: a record is imported as written, or rejected with a
+///   reason. [SizeLimits] bounds the memory of a single record.
 /// - Every item survives a round trip through every format unchanged.
 /// - A resumed transfer repeats its last few seconds, which is harmless. An import writes the same
 ///   items in the same order, and an export truncates the pages written after the resume point.

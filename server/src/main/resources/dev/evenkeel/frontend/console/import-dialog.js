@@ -5,12 +5,13 @@ import { html, useState } from './vendor/preact.js';
 import { consoleCall } from './api.js';
 import { amount, count } from './format.js';
 import { Grid } from './grid.js';
-import { Choice, Dialog, Message, Problem, useWork } from './parts.js';
+import { Choice, Dialog, Input, Message, Problem, useWork } from './parts.js';
 import { dictionary } from './values.js';
 import { writeAll } from './writing.js';
 
 /** @typedef {import('./schema.js').Schema} Schema */
-/** @typedef {{ Format: string, Decimal: string, Encoding: string, Types: Record<string, string> }} Options */
+/** @typedef {{ Format: string, Decimal: string, Encoding: string, Types: Record<string, string>, NoValue: string,
+  SkipUnnamed: boolean, PartialScan: boolean }} Options */
 /** @typedef {{ line: number, reason: string }} Rejection */
 
 const FILE_BYTES_MAX = 15 << 20;
@@ -18,39 +19,58 @@ const PREVIEW_ITEMS = 5;
 
 const TYPES = { string: 'String', number: 'Number', boolean: 'Boolean', json: 'JSON', binary: 'Binary' };
 
+const ENCODINGS = ['UTF-8', 'UTF-16', 'UTF-16LE', 'UTF-32', ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((n) => `windows-125${n}`),
+  'windows-874', 'ISO-8859-1', 'ISO-8859-2', 'ISO-8859-15', 'IBM437', 'IBM850', 'x-MacRoman', 'Shift_JIS', 'windows-31j',
+  'GBK', 'Big5', 'EUC-KR'];
+
+/** @type {['SkipUnnamed' | 'PartialScan', string][]} */
+const SWITCHES = [['SkipUnnamed', 'Skip unnamed columns'], ['PartialScan', 'Accept a partial scan']];
+
+/** @type {Options} */
+const DEFAULTS = { Format: 'AUTO', Decimal: '', Encoding: 'UTF-8', Types: {}, NoValue: '', SkipUnnamed: false,
+  PartialScan: false };
+
 /** The label and the choices of each option. @type {['Format' | 'Decimal' | 'Encoding', string, object][]} */
 const OPTIONS = [
   ['Decimal', 'Decimal separator', { '': 'Detect', POINT: 'Point: 1,234.5', COMMA: 'Comma: 1.234,5' }],
-  ['Encoding', 'Encoding', { '': 'Detect', ...dictionary(['UTF-8', 'windows-1250', 'windows-1251', 'windows-1252',
-    'Shift_JIS', 'GBK'].map((name) => [name, name])) }],
+  ['Encoding', 'Encoding', dictionary(ENCODINGS.map((name) => [name, name]))],
   ['Format', 'Objects such as {"N":"1"}', { AUTO: 'Detect', PLAIN: 'Maps', DYNAMODB: 'DynamoDB JSON' }],
 ];
 
 /** Names this dialog's controls where a message names the CLI's flags. @param {string} message */
 const withControls = (message) => message
   .replace(/pass --decimal [^;)]*/g, 'choose the decimal separator')
-  .replace(/pass --types .*/, "choose the column's type to keep or confirm it")
-  .replace(/(pass|override with) --encoding/, 'choose the encoding')
+  .replace(/pass --no-value .* to leave such cells out/, 'enter such cells under "No value"')
+  .replace(/(pass )?--types .*=(string|number)'?$/, "choose the column's type")
+  .replace(/pass --encoding.*/, 'choose the encoding')
+  .replace('pass --skip-unnamed', 'select "Skip unnamed columns"')
+  .replace('pass --partial-scan', 'select "Accept a partial scan"')
   .replace(/pass --format [^;)]*/g, 'choose how objects are read');
 
 /** @param {{ schema: Schema, onClose: () => void, onDone: () => void }} props */
 export function Import({ schema, onClose, onDone }) {
   const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
-  const [options, setOptions] = useState(
-    /** @type {Options} */ ({ Format: 'AUTO', Decimal: '', Encoding: '', Types: {} }));
+  const [options, setOptions] = useState(DEFAULTS);
+  // A file that stops has no preview, so the column that its error names needs a control of its own.
+  const [doubtful, setDoubtful] = useState('');
   const reading = useWork();
   const writing = useWork();
   const [progress, setProgress] = useState(/** @type {{ done: number, rejections: Rejection[] } | null} */ (null));
   const parse = (/** @type {File | undefined} */ chosen, /** @type {Options} */ wanted) => {
     setFile(chosen);
     setOptions(wanted);
+    setDoubtful('');
     reading.run(async (signal) => {
       if (chosen && chosen.size > FILE_BYTES_MAX) {
         throw new Error("The file has more than 15 MB. Load it with 'evenkeel import'.");
       }
-      const head = `${JSON.stringify({ Table: schema.description, ...wanted })}\n`;
+      const NoValue = wanted.NoValue.split(/\s+/).filter(Boolean);
+      const head = `${JSON.stringify({ Table: schema.description, ...wanted, NoValue })}\n`;
       return chosen && consoleCall('parse', new Blob([head, chosen]), signal)
-        .catch((error) => Promise.reject(new Error(withControls(error.message))));
+        .catch((error) => {
+          setDoubtful(/ in column '(.*)'; pass /s.exec(error.message)?.[1] ?? '');
+          throw new Error(withControls(error.message));
+        });
     });
   };
   const parsed = /** @type {any} */ (reading.error ? undefined : reading.result);
@@ -82,10 +102,18 @@ export function Import({ schema, onClose, onDone }) {
     parse(file, { ...options, Types: { ...options.Types, [name]: type } });
   return html`<${Dialog} wide title=${`Import into ${schema.table}`} onClose=${onClose}><form onSubmit=${submit}>
     <label>File (JSON, JSON Lines, DynamoDB JSON or CSV, optionally gzipped; up to 15 MB)<input type="file"
-      onChange=${(/** @type {any} */ event) => parse(event.target.files[0], { ...options, Types: {} })} /></label>
+      onChange=${(/** @type {any} */ event) => parse(event.target.files[0], { ...options, Types: {}, SkipUnnamed: false, PartialScan: false })} /></label>
     <div class="columns wide">${OPTIONS.map(([name, label, choices]) => html`<${Choice} label=${label} options=${choices}
       value=${options[name]} onChange=${(/** @type {string} */ value) => parse(file, { ...options, [name]: value })} />`)}</div>
+    <div class="columns wide">
+      <${Input} label="No value (separate with spaces)" placeholder="N/A -" required=${false} value=${options.NoValue}
+        onChange=${(/** @type {string} */ value) => parse(file, { ...options, NoValue: value })} />
+      ${SWITCHES.map(([name, label]) => html`<label key=${name} class="check"><input type="checkbox" checked=${options[name]}
+        onChange=${() => parse(file, { ...options, [name]: !options[name] })} />${label}</label>`)}
+    </div>
     <${Problem} error=${reading.error} />
+    ${reading.error && doubtful && !schema.types[doubtful] && html`<${Choice} label=${`Type of ${doubtful}`} value=""
+      options=${{ '': 'Choose…', ...TYPES }} onChange=${(/** @type {string} */ type) => setType(doubtful, type)} />`}
     ${parsed && html`<${Preview} schema=${schema} parsed=${parsed} onType=${setType} />`}
     <div class="actions">
       <button type="button" onClick=${onClose}>Cancel</button>

@@ -103,8 +103,17 @@ class TextFormatsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false"})
-  void everyUnicodeEncodingGivesTheSameItems(Charset encoding, boolean hasMark) {
+  @CsvSource({"UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false", "UTF-32,false"})
+  void noOtherEncodingIsDetected(Charset encoding, boolean hasMark) {
+    Parsed parsed = Parsed.of(Format.CSV, ((hasMark ? "\uFEFF" : "") + CSV).getBytes(encoding));
+
+    assertThat(parsed.items()).isEmpty();
+    assertThat(parsed.errors()).singleElement().asString().contains("save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8,false", "UTF-8,true"})
+  void aByteOrderMarkIsSkipped(Charset encoding, boolean hasMark) {
     String mark = hasMark ? "\uFEFF" : "";
 
     assertThat(Parsed.of(Format.CSV, (mark + CSV).getBytes(encoding)))

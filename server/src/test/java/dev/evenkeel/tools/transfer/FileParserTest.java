@@ -58,14 +58,10 @@ class FileParserTest {
                   table.shape("id"),
                   Duration.ZERO,
                   new InterruptionTest.NoopListener())
-              .run(
-                  file,
-                  new ReadingOptions(null, null, Map.of(), ReadingOptions.Format.AUTO),
-                  false,
-                  new TransferProgress());
+              .run(file, ReadingOptions.DEFAULT, Import.Start.UNRECORDED, new TransferProgress());
       return List.of(Set.copyOf(table.items.values()), outcome.rejected());
     } catch (SyntaxException e) {
-      return e.reason().replaceFirst("; the import stopped.*", "");
+      return e.reason();
     }
   }
 

@@ -18,6 +18,7 @@ import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.template.Project;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -239,6 +240,43 @@ class InitialTablesTest {
 
     Files.writeString(directory.resolve("things.csv.options"), "--decimal comma\r\n");
     assertThat(load(directory)).contains("n:{N:1234}");
+  }
+
+  @Test
+  void everyOptionThatAnErrorNamesCanBeGiven() throws Exception {
+    Files.copy(SAMPLES.resolve("ambiguous-number/things.json"), directory.resolve("things.json"));
+    Files.writeString(
+        directory.resolve("things.csv"),
+        "id,,n,the version\na,0,5,1.10\nŁódź,1,#N/A,1.1\n",
+        Charset.forName("windows-1250"));
+    String options = "";
+    for (String option :
+        List.of(
+            "--encoding windows-1250",
+            "--skip-unnamed",
+            "--no-value '#N/A'",
+            "--types 'the version=string'")) {
+      assertThatThrownBy(() -> load(directory))
+          .hasMessageContainingAll(option.replace(" windows-1250", ""), "things.csv.options");
+      reset();
+      options += option + "\n";
+      Files.writeString(directory.resolve("things.csv.options"), options);
+    }
+    assertThat(load(directory)).contains("n:{N:5}", "{S:1.10}", "Łódź").doesNotContain("N/A");
+  }
+
+  @Test
+  void aServerlessFileCanNameItsStack() throws Exception {
+    Files.writeString(
+        directory.resolve("serverless.yml"),
+        """
+        service: shop
+        provider: {name: aws, stackName: 'store-${sls:stage}'}
+        resources:
+          Resources:
+            T: {Type: 'AWS::Serverless::SimpleTable', Properties: {TableName: !Sub '${AWS::StackName}-orders'}}
+        """);
+    assertThat(messages(directory)).contains("created table store-dev-orders:");
   }
 
   @Test

@@ -13,7 +13,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,8 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Tests that interrupted imports and exports resume without losing items or starting over.
 class InterruptionTest {
   private static final int ITEMS = 2_000;
-  private static final ReadingOptions PLAIN =
-      new ReadingOptions(null, null, Map.of(), ReadingOptions.Format.AUTO);
+  private static final ReadingOptions PLAIN = ReadingOptions.DEFAULT;
 
   @TempDir private Path directory;
   private final AtomicLong resumedAfter = new AtomicLong();
@@ -60,7 +58,7 @@ class InterruptionTest {
           public void warn(String warning) {}
         };
     return new Import(table.client(), table.shape(), Duration.ofSeconds(20), listener)
-        .run(file, PLAIN, true, new TransferProgress());
+        .run(file, PLAIN, Import.Start.RESUME_POINT, new TransferProgress());
   }
 
   private Path items(int count) throws IOException {
@@ -77,7 +75,8 @@ class InterruptionTest {
     table.successesMax = 50;
     Import broken =
         new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
-    assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
+    assertThatThrownBy(
+            () -> broken.run(file, PLAIN, Import.Start.RESUME_POINT, new TransferProgress()))
         .isInstanceOf(ClientException.class)
         .hasMessage("gone");
     assertThat(table.items).hasSizeLessThan(ITEMS);
@@ -94,7 +93,8 @@ class InterruptionTest {
     Import broken =
         new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
     Path file = items(ITEMS);
-    assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
+    assertThatThrownBy(
+            () -> broken.run(file, PLAIN, Import.Start.RESUME_POINT, new TransferProgress()))
         .isInstanceOf(ClientException.class);
     table.successesMax = Integer.MAX_VALUE;
     FileTime modified = Files.getLastModifiedTime(file);
@@ -134,12 +134,12 @@ class InterruptionTest {
     table.requests.set(0);
     table.successesMax = 100;
     Path file = directory.resolve("out");
-    assertThatThrownBy(() -> export(form, Duration.ZERO).run(file, resumedAfter::set))
+    assertThatThrownBy(() -> export(form, Duration.ZERO).run(file, true, resumedAfter::set))
         .isInstanceOf(ClientException.class);
     assertThat(file).doesNotExist();
     table.requests.set(0);
     table.successesMax = Integer.MAX_VALUE;
-    export(form, Duration.ofSeconds(20)).run(file, resumedAfter::set);
+    export(form, Duration.ofSeconds(20)).run(file, true, resumedAfter::set);
     // Pages that were in flight in other segments when one failed may not have been saved.
     assertThat(resumedAfter.get()).isBetween(900L, 1_000L);
     assertThat(table.requests.get()).isLessThan(111);
@@ -160,7 +160,8 @@ class InterruptionTest {
     table.successesMax = 10;
     Import broken =
         new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
-    assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
+    assertThatThrownBy(
+            () -> broken.run(file, PLAIN, Import.Start.RESUME_POINT, new TransferProgress()))
         .hasMessage("gone");
     table.recreate();
 
@@ -173,10 +174,43 @@ class InterruptionTest {
     importFile(items(200));
     table.successesMax = table.requests.get() + 10;
     Path file = directory.resolve("out");
-    assertThatThrownBy(() -> export(Form.LINES, Duration.ZERO).run(file, _ -> {}))
+    assertThatThrownBy(() -> export(Form.LINES, Duration.ZERO).run(file, true, _ -> {}))
         .hasMessage("gone");
     table.successesMax = Integer.MAX_VALUE;
     return file;
+  }
+
+  @Test
+  void importStartsOverUnlessItIsToldToResume() throws Exception {
+    Path file = items(100);
+    table.successesMax = 10;
+    Import importer =
+        new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
+    assertThatThrownBy(
+            () -> importer.run(file, PLAIN, Import.Start.BEGINNING, new TransferProgress()))
+        .hasMessage("gone");
+    table.successesMax = Integer.MAX_VALUE;
+    table.items.clear();
+
+    new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener())
+        .run(file, PLAIN, Import.Start.BEGINNING, new TransferProgress());
+
+    assertThat(table.items).hasSize(100);
+  }
+
+  @Test
+  void exportStartsOverUnlessItIsToldToResume() throws Exception {
+    Path file = interruptedExport();
+    List<String> changed =
+        Files.readAllLines(items(200)).stream()
+            .map(line -> line.replace("\"n\":", "\"m\":"))
+            .toList();
+    importFile(Files.write(directory.resolve("changed.jsonl"), changed));
+
+    export(Form.LINES, Duration.ZERO).run(file, false, resumedAfter::set);
+
+    assertThat(Files.readAllLines(file)).hasSize(200).allMatch(line -> line.contains("\"m\":"));
+    assertThat(resumedAfter.get()).isZero();
   }
 
   @Test
@@ -186,7 +220,7 @@ class InterruptionTest {
     Path source = items(1);
     importFile(source);
 
-    export(Form.LINES, Duration.ZERO).run(file, _ -> {});
+    export(Form.LINES, Duration.ZERO).run(file, true, _ -> {});
 
     assertThat(file).hasSameTextualContentAs(source);
   }
@@ -196,7 +230,7 @@ class InterruptionTest {
     Path file = interruptedExport();
     Files.writeString(directory.resolve("out.part"), "");
 
-    export(Form.LINES, Duration.ZERO).run(file, _ -> {});
+    export(Form.LINES, Duration.ZERO).run(file, true, _ -> {});
 
     assertThat(Files.readAllLines(file)).hasSize(200);
   }
@@ -208,7 +242,7 @@ class InterruptionTest {
     List<Throwable> failures = new ArrayList<>();
 
     export(Form.LINES, Duration.ZERO)
-        .run(file, _ -> failures.add(catchThrowable(() -> second.run(file, _ -> {}))));
+        .run(file, true, _ -> failures.add(catchThrowable(() -> second.run(file, true, _ -> {}))));
 
     assertThat(Files.readAllLines(file))
         .containsExactlyInAnyOrderElementsOf(Files.readAllLines(items(200)));
@@ -221,9 +255,10 @@ class InterruptionTest {
     Export export = export(Form.LINES, Duration.ZERO);
     table.recreate();
 
-    assertThatThrownBy(() -> importer.run(items(1), PLAIN, true, new TransferProgress()))
+    assertThatThrownBy(
+            () -> importer.run(items(1), PLAIN, Import.Start.RESUME_POINT, new TransferProgress()))
         .hasMessageContaining("deleted and created again");
-    assertThatThrownBy(() -> export.run(directory.resolve("out"), _ -> {}))
+    assertThatThrownBy(() -> export.run(directory.resolve("out"), true, _ -> {}))
         .hasMessageContaining("deleted and created again");
     assertThat(directory.resolve("out")).doesNotExist();
   }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
       "  evenkeel export places places.csv",
       "  evenkeel export places | jq .city",
       "",
-      "To resume an interrupted export, run the same command again.",
+      "To resume an interrupted export, run the same command with --resume.",
     })
 public final class ExportCommand extends ClientCommand {
   private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
@@ -66,6 +66,11 @@ public final class ExportCommand extends ClientCommand {
           "Use eventually consistent reads, which need no quorum but may miss recent writes.")
   private boolean isEventual;
 
+  @Option(
+      names = "--resume",
+      description = "Continue an interrupted export, and keep the items that it had read.")
+  private boolean resumes;
+
   public ExportCommand(CommandContext context) {
     super(context);
   }
@@ -92,6 +97,7 @@ public final class ExportCommand extends ClientCommand {
       } else {
         export.run(
             Path.of(file),
+            resumes,
             items -> progress.print("resuming after " + items + " items already exported"));
         progress.print(
             progress.summary() + " from " + table + (form == Form.LINES ? ", as JSON Lines" : ""));

@@ -17,14 +17,12 @@ import dev.evenkeel.tools.transfer.TransferProgress;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipException;
@@ -43,7 +41,7 @@ import picocli.CommandLine.Parameters;
       "  evenkeel import places places.csv --types zip=string --decimal comma",
       "  aws dynamodb scan --table-name old | evenkeel import new -",
       "",
-      "The format is detected from the content. Existing items with the same key are replaced; if a key repeats in the file, the last item wins. Rejected items are written with the reasons to a file next to the input (items.refused.csv for items.csv), and the command exits with status 6. To resume an interrupted import, run the same command again.",
+      "The format is detected from the content. Existing items with the same key are replaced; if a key repeats in the file, the last item wins. Rejected items are written with the reasons to a file next to the input (items.refused.csv for items.csv), and the command exits with status 6. To resume an interrupted import, run the same command with --resume.",
     })
 public final class ImportCommand extends ClientCommand implements Import.Listener {
   /// Long enough that throttling or a server restart only delays the import.
@@ -64,16 +62,15 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
       names = "--format",
       paramLabel = "NAME",
       description =
-          "How to read objects such as {\"N\":\"12\"}. auto: as typed values, with a warning if the"
-              + " rest is plain. plain: as maps. dynamodb: require DynamoDB JSON (default: auto).")
+          "How to read objects such as {\"N\":\"12\"}. auto: as typed values, unless the rest of"
+              + " the item is plain. plain: as maps. dynamodb: require DynamoDB JSON (default: auto).")
   private ReadingOptions.Format format = ReadingOptions.Format.AUTO;
 
   @Option(
       names = "--types",
-      paramLabel = "NAME=TYPE",
-      split = ",",
+      paramLabel = "NAME=TYPE,...",
       description = "Types of CSV columns: string, number, boolean, binary or json.")
-  private Map<String, String> types = Map.of();
+  private List<String> types = List.of();
 
   @Option(
       names = "--decimal",
@@ -84,9 +81,27 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description =
-          "Character encoding, such as windows-1250 (default: detected from the content).")
-  private @Nullable String encoding;
+      description = "Character encoding, such as windows-1250 or UTF-16 (default: UTF-8).")
+  private String encoding = "UTF-8";
+
+  @Option(
+      names = "--no-value",
+      paramLabel = "TEXT",
+      description = "Treat CSV cells with this text as empty, such as N/A. Repeatable.")
+  private List<String> noValue = List.of();
+
+  @Option(names = "--skip-unnamed", description = "Leave out CSV columns that have no name.")
+  private boolean skipsUnnamed;
+
+  @Option(
+      names = "--partial-scan",
+      description = "Accept a saved Scan or Query response without its last page.")
+  private boolean allowsPartialScan;
+
+  @Option(
+      names = "--resume",
+      description = "Continue an interrupted import, and skip the items that it had written.")
+  private boolean resumes;
 
   @Option(names = "--json", description = "Print a JSON summary to standard output.")
   private boolean json;
@@ -107,26 +122,26 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
   protected int run(DynamoClient client)
       throws ClientException, SyntaxException, CommandException, InterruptedException {
     TableShape shape = TableShape.describe(client, table);
-    ReadingOptions options = new ReadingOptions(charset(), decimal, types, format);
+    ReadingOptions options =
+        new ReadingOptions(
+            ReadingOptions.encoding(encoding),
+            decimal,
+            ReadingOptions.kinds(types),
+            format,
+            noValue,
+            skipsUnnamed,
+            allowsPartialScan);
     TransferProgress transferProgress = new TransferProgress();
     try (ProgressLine line = new ProgressLine(context(), transferProgress)) {
       progress = line;
       Import importer = new Import(client, shape, RETRY_TIMEOUT, this);
       return file.equals("-")
           ? importStandardInput(importer, options, transferProgress)
-          : report(importer.run(existingFile(), options, isResumable(), transferProgress));
+          : report(importer.run(existingFile(), options, start(), transferProgress));
     } catch (EOFException | ZipException e) {
       throw CommandException.failure(file + " is a truncated or corrupt gzip file");
     } catch (IOException | UncheckedIOException e) {
       throw CommandException.failure(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private @Nullable Charset charset() throws CommandException {
-    try {
-      return encoding == null ? null : Charset.forName(encoding);
-    } catch (IllegalCharsetNameException | UnsupportedCharsetException _) {
-      throw CommandException.usage("--encoding: unknown encoding '" + encoding + "'");
     }
   }
 
@@ -139,9 +154,12 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
     return path;
   }
 
-  /// Whether a resume point can be written next to the file.
-  private boolean isResumable() {
-    return Files.isWritable(Path.of(file).toAbsolutePath().getParent());
+  /// The resume point is written next to the file.
+  private Import.Start start() {
+    if (!Files.isWritable(Path.of(file).toAbsolutePath().getParent())) {
+      return Import.Start.UNRECORDED;
+    }
+    return resumes ? Import.Start.RESUME_POINT : Import.Start.BEGINNING;
   }
 
   /// Imports standard input. It is spooled to a temporary file because the import reads it twice.
@@ -152,7 +170,8 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
     Path spooled = directory.resolve(table);
     try {
       Files.copy(context().in(), spooled);
-      Import.Outcome outcome = importer.run(spooled, options, false, transferProgress);
+      Import.Outcome outcome =
+          importer.run(spooled, options, Import.Start.UNRECORDED, transferProgress);
       Path rejectFile = outcome.rejectFile() == null ? null : unusedName(outcome.rejectFile());
       return report(
           new Import.Outcome(outcome.items(), outcome.rejected(), outcome.repeated(), rejectFile));

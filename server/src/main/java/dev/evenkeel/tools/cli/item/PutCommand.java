@@ -1,10 +1,12 @@
 package dev.evenkeel.tools.cli.item;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
-import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.platform.text.StrictText;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
@@ -13,6 +15,7 @@ import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.transfer.PlainJson;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -65,11 +68,9 @@ public final class PutCommand extends ClientCommand {
       return given;
     }
     try {
-      DecodedText input = DecodedText.of(context.in().readAllBytes());
-      if (input.isGuess()) {
-        throw CommandException.usage("standard input is not valid UTF-8");
-      }
-      return input.text();
+      return StrictText.reader(context.in(), UTF_8.newDecoder()).readAllAsString();
+    } catch (CharacterCodingException _) {
+      throw CommandException.usage("standard input is not valid UTF-8");
     } catch (IOException e) {
       throw CommandException.failure("cannot read standard input: " + e.getMessage());
     }

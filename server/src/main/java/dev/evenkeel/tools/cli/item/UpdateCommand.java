@@ -11,16 +11,13 @@ import dev.evenkeel.tools.cli.shell.KeyArguments;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.DynamoJson;
-import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
-import dev.evenkeel.tools.transfer.PlainJson;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,15 +35,9 @@ import picocli.CommandLine.Parameters;
       "  evenkeel update places PT Porto --set 'zip=\"4000\"' --set '`a.b`=[1,2]'",
       "  evenkeel update places PT Porto --add 'tags={\"SS\":[\"old\"]}'",
       "",
-      "A value is parsed as JSON or else taken as a string. Put a string in double quotes if it begins with a bracket or a brace. A name can be a path such as address.street or tags[0]. Enclose a name that contains dots or symbols in `backticks`. Exits with status 4 if the item does not exist, and 1 if it does not match --if.",
+      "An existing attribute keeps its type. To change the type, put a string in double quotes, or write JSON such as {\"N\":\"5\"}. The value of a new attribute is parsed as JSON, or else taken as a string. A name can be a path such as address.street or tags[0]. Enclose a name that contains dots or symbols in `backticks`. Exits with status 4 if the item does not exist, and 1 if it does not match --if.",
     })
 public final class UpdateCommand extends ClientCommand {
-  private static final String NAME = "[^.,\\[\\]=`]+";
-  private static final String PATH =
-      "\\s*(?:`[^`]+`|" + NAME + ")(?:\\[\\d+]|\\." + NAME + ")*\\s*";
-  private static final String JSON_NUMBER = "-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?";
-  private static final Pattern ASSIGNMENT = Pattern.compile("(" + PATH + ")=(.*)", Pattern.DOTALL);
-
   @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
@@ -101,7 +92,8 @@ public final class UpdateCommand extends ClientCommand {
             "Key",
             DynamoJson.ofItem(KeyArguments.key(shape, key)));
     Map<String, AttributeValue> request = new LinkedHashMap<>(item);
-    request.put("UpdateExpression", new AttributeValue.S(expression(shape, translator)));
+    request.put(
+        "UpdateExpression", new AttributeValue.S(expression(shape, translator, client, item)));
     // Without this condition, a mistyped key would create an item.
     // DynamoDB rejects redundant parentheses, so the pair around --if gets a second operand.
     String exists = "attribute_exists(" + translator.name(shape.keys().getFirst()) + ")";
@@ -148,19 +140,52 @@ public final class UpdateCommand extends ClientCommand {
     return client.call("GetItem", request).containsKey("Item");
   }
 
-  private String expression(TableShape shape, ConditionTranslator translator)
-      throws CommandException, SyntaxException {
+  /// Returns the type of the attribute at a path, or null if the item has none.
+  private static AttributeValue.@Nullable Type currentType(
+      DynamoClient client, Map<String, AttributeValue> item, String path)
+      throws ClientException, InterruptedException {
+    ConditionTranslator translator = new ConditionTranslator(Map.of());
+    String projection = translator.target(path);
+    Map<String, AttributeValue> request = new LinkedHashMap<>(item);
+    request.put("ConsistentRead", new AttributeValue.Bool(true));
+    request.put("ProjectionExpression", new AttributeValue.S(projection));
+    translator.addTo(request);
+    AttributeValue found = client.call("GetItem", request).get("Item");
+    AttributeValue value = found == null ? null : Responses.item(found);
+    // The projection has one member or element at each level.
+    for (String _ : projection.split("[.\\[]", -1)) {
+      value =
+          Stream.concat(
+                  Responses.members(value).values().stream(), Responses.elements(value).stream())
+              .findFirst()
+              .orElse(null);
+    }
+    return value == null ? null : value.type();
+  }
+
+  private String expression(
+      TableShape shape,
+      ConditionTranslator translator,
+      DynamoClient client,
+      Map<String, AttributeValue> item)
+      throws CommandException, SyntaxException, ClientException, InterruptedException {
     StringJoiner set = new StringJoiner(", ", " SET ", "").setEmptyValue("");
     for (String each : sets) {
-      set.add(String.join(" = ", operands(each, shape, translator)));
+      Assignment assignment = Assignment.parse(each);
+      AttributeValue value = assignment.value(shape, currentType(client, item, assignment.path()));
+      set.add(translator.target(assignment.path()) + " = " + translator.placeholder(value));
     }
     StringJoiner add = new StringJoiner(", ", " ADD ", "").setEmptyValue("");
     for (String each : additions) {
-      add.add(String.join(" ", operands(each, shape, translator)));
+      Assignment assignment = Assignment.parse(each);
+      add.add(
+          translator.target(assignment.path())
+              + " "
+              + translator.placeholder(assignment.value(shape, null)));
     }
     StringJoiner remove = new StringJoiner(", ", " REMOVE ", "").setEmptyValue("");
     for (String each : removals) {
-      if (!each.matches(PATH)) {
+      if (!each.matches(Assignment.PATH)) {
         throw CommandException.usage(
             "invalid name '"
                 + each
@@ -173,50 +198,5 @@ public final class UpdateCommand extends ClientCommand {
       throw CommandException.usage("nothing to update; pass --set, --add or --remove");
     }
     return expression;
-  }
-
-  /// Returns the translated path and value of `NAME=VALUE`.
-  private static List<String> operands(
-      String assignment, TableShape shape, ConditionTranslator translator)
-      throws CommandException, SyntaxException {
-    Matcher parts = ASSIGNMENT.matcher(assignment);
-    if (!parts.matches()) {
-      throw CommandException.usage(
-          "invalid assignment '" + assignment + "'; use NAME=VALUE, such as people=231962");
-    }
-    String path = parts.group(1).strip();
-    String text = parts.group(2);
-    // These would be stored as strings, and so replace the old value by mistake.
-    String quoting = ", or put the string in double quotes";
-    if (!looksLikeJson(text) && text.matches("(?s).*,\\s*\\w+=.*")) {
-      throw CommandException.usage(
-          "ambiguous assignment '" + assignment + "'; repeat the option for each name" + quoting);
-    }
-    if (text.matches("\\s*" + Pattern.quote(path) + "\\s*[-+]\\s*[\\d.]+\\s*")) {
-      throw CommandException.usage(
-          "ambiguous assignment '" + assignment + "'; use --add to change a number" + quoting);
-    }
-    // Only a name in backticks can be that of an index key and also contain a dot or a bracket.
-    String name = path.matches(NAME + "|`[^`]+`") ? path.replace("`", "") : "";
-    AttributeValue.Type type = shape.types().get(name);
-    AttributeValue value =
-        type == null || looksLikeJson(text) ? value(text) : KeyArguments.value(name, type, text);
-    return List.of(translator.target(path), translator.placeholder(value));
-  }
-
-  private static AttributeValue value(String text) throws SyntaxException {
-    try {
-      return PlainJson.value(JsonText.parse(text));
-    } catch (SyntaxException error) {
-      if (looksLikeJson(text) || text.strip().matches(JSON_NUMBER)) {
-        // A mistyped list or map, or a number that is too precise, must not be stored as a string.
-        throw error;
-      }
-      return new AttributeValue.S(text);
-    }
-  }
-
-  private static boolean looksLikeJson(String text) {
-    return text.matches("(?s)\\s*[\"{\\[].*");
   }
 }

@@ -9,6 +9,7 @@ import dev.evenkeel.tools.client.TableShape;
 import dev.evenkeel.tools.transfer.PlainJson;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,11 @@ public final class KeyArguments {
   /// @param required the number of leading key attributes that are required
   public static AttributeValue.M parse(TableShape table, int required, String json)
       throws CommandException, SyntaxException {
-    AttributeValue.M key = PlainJson.item((AttributeValue.M) JsonText.parse(json));
+    // A key attribute is never a map, so each one may be in DynamoDB JSON.
+    Map<String, AttributeValue> members =
+        new LinkedHashMap<>(((AttributeValue.M) JsonText.parse(json)).values());
+    members.replaceAll((_, value) -> PlainJson.value(value));
+    AttributeValue.M key = AttributeValue.M.of(members);
     List<String> names = table.keys();
     for (String name : key.values().keySet()) {
       if (!names.contains(name)) {

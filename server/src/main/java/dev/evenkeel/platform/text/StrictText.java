@@ -2,26 +2,38 @@ package dev.evenkeel.platform.text;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackReader;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 
-/// The result of decoding a whole file strictly.
-///
-/// @param invalidLine the first line with bytes that are invalid in the encoding, or 0
-/// @param nonAsciiLine the first line with a valid character outside ASCII, or 0
-public record Decoding(long invalidLine, long nonAsciiLine) {
+/// Decodes text of any size in a known encoding.
+public final class StrictText {
   private static final int BUFFER_SIZE = 64 * 1024;
 
-  public static Decoding of(InputStream file, Charset encoding) throws IOException {
+  private StrictText() {}
+
+  /// Returns a reader that skips a byte order mark.
+  public static Reader reader(InputStream bytes, CharsetDecoder decoder) throws IOException {
+    PushbackReader text = new PushbackReader(new InputStreamReader(bytes, decoder));
+    int first = text.read();
+    if (first >= 0 && first != '\uFEFF') {
+      text.unread(first);
+    }
+    return text;
+  }
+
+  /// Returns the first line with bytes that are invalid in the encoding, or 0. A reader's exception
+  /// has no position.
+  public static long invalidLine(InputStream file, Charset encoding) throws IOException {
     CharsetDecoder decoder = encoding.newDecoder();
     ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE);
     char[] chars = new char[BUFFER_SIZE];
     long line = 1;
-    long invalid = 0;
-    long nonAscii = 0;
     char previous = 0;
     for (int read = 0; read >= 0; bytes.compact()) {
       read = file.read(bytes.array(), bytes.position(), bytes.remaining());
@@ -32,14 +44,12 @@ public record Decoding(long invalidLine, long nonAsciiLine) {
         result = decoder.decode(bytes, decoded, read < 0);
         for (int at = 0; at < decoded.position(); previous = chars[at++]) {
           line += chars[at] == '\r' || (chars[at] == '\n' && previous != '\r') ? 1 : 0;
-          nonAscii = nonAscii == 0 && chars[at] > Byte.MAX_VALUE ? line : nonAscii;
         }
         if (result.isError()) {
-          invalid = invalid == 0 ? line : invalid;
-          bytes.position(bytes.position() + result.length());
+          return line;
         }
-      } while (!result.isUnderflow());
+      } while (result.isOverflow());
     }
-    return new Decoding(invalid, nonAscii);
+    return 0;
   }
 }
