@@ -117,7 +117,8 @@ class QuorumLossTest {
       assertThat(status.status()).as(status.output()).isZero();
       List.of(1, 2, 0, SecureCluster.ROUTER).forEach(cluster::kill);
       Path unusable = Files.createFile(directory.resolve("unusable"));
-      assertThat(attempt(cluster, 0, "--archive", "file:" + unusable).output())
+      String previous = "--previous-archive=file:" + directory.resolve("archive");
+      assertThat(attempt(cluster, 0, "--archive", "file:" + unusable, previous).output())
           .contains("pass --without-archive");
       String plan = recover(cluster, 0);
       assertThat(plan).contains("The cluster version rises");

@@ -13,10 +13,12 @@ import java.time.Duration;
 ///   disables them
 /// @param backedUpPerSecond the maximum bytes per second that this process reads for backups and
 ///   archive snapshots while it serves clients
+/// @param previousLocation confirms a change of the archive; empty if not configured
 public record ArchiveLimits(
     long bytesMax,
     long backlogBytesMax,
     boolean rejectsWrites,
     Duration archiveInterval,
     Duration verifyInterval,
-    long backedUpPerSecond) {}
+    long backedUpPerSecond,
+ String previousLocation) {}

@@ -239,6 +239,13 @@ public final class SettingKeys {
           ArchiveSetting::endpoint,
           "Endpoint of an S3-compatible archive server, as http://host:port (default: AWS S3).");
 
+  public static final SettingKey<String> PREVIOUS_ARCHIVE =
+      optional(
+          "previous-archive",
+          "URL",
+          SettingValue::value,
+          "Confirm a change of --archive, by naming the location of the last start or 'none'.");
+
   public static final SettingKey<KeySource> ENCRYPTION_KEYS =
       optional(
           "encryption-keys",

@@ -78,7 +78,7 @@ public record Settings(
   /// Returns the default archive location of a single-process cluster.
   ///
   /// @param dataDirectory the data directory, or null for an in-memory cluster
-  static ArchiveLocation defaultArchive(@Nullable Path dataDirectory) {
+  public static ArchiveLocation defaultArchive(@Nullable Path dataDirectory) {
     return dataDirectory == null
         ? new ArchiveLocation.Memory()
         : new ArchiveLocation.Directory(dataDirectory.resolve(ARCHIVE).toAbsolutePath());

@@ -502,7 +502,8 @@ public final class SettingsReader {
         get(ARCHIVE_FULL),
         get(ARCHIVE_INTERVAL),
         get(ARCHIVE_COMPARED),
-        get(BACKUP_MAX));
+        get(BACKUP_MAX),
+ getOr(SettingKeys.PREVIOUS_ARCHIVE, ""));
   }
 
   private ServiceSettings service(

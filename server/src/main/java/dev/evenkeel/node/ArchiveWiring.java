@@ -110,7 +110,7 @@ final class ArchiveWiring {
       Supplier<ArchiveOptions> live,
       RetentionLimits retention,
       ScrubStore scrubs,
-      DeletionMarks marks) {
+      DeletionMarks marks) throws IOException {
     this.marks = marks;
     this.scrubs = scrubs;
     this.environment = setup.environment();
@@ -121,7 +121,8 @@ final class ArchiveWiring {
     this.version = setup.version();
     this.records = setup.records();
     this.space = new SpaceMonitor(options.objects, environment.clock());
-    this.guard = new ArchiveGuard(setup, space);
+    this.guard = new ArchiveGuard(setup, space, options.isChangeConfirmed);
+ guard.requireStartable();
     this.objects = new GuardedArchive(space, guard);
     this.readers =
         new ArchiveReaders(
@@ -307,8 +308,7 @@ final class ArchiveWiring {
         settings.usesDisk()
             ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
             : ScratchStore::inMemory,
-        buckets,
-        sources);
+        buckets, sources, !settings.archiveLimits().previousLocation().isEmpty());
   }
 
   /// The archive's object store and settings.
@@ -316,12 +316,14 @@ final class ArchiveWiring {
   /// @param stores opens scratch stores for rebuilding tables
   /// @param buckets the buckets for exports and imports, which work through the archive
   /// @param sources the other archives that restores may read, by name
+  /// @param isChangeConfirmed whether the operator has confirmed a change of the location
   record Options(
       ObjectStore objects,
       ArchiveOptions log,
       ScratchStore.Opener stores,
       Bucket.Resolver buckets,
-      Map<String, ObjectStore> sources) {}
+      Map<String, ObjectStore> sources,
+ boolean isChangeConfirmed) {}
 
   /// See [RecoveryWindowCache#awaitEnd].
   boolean awaitEnd(Table table, long neededMicros) {

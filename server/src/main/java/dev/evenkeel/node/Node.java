@@ -248,7 +248,7 @@ final class Node implements Launcher.Running {
     topology.shareKeys(accessKeys, environment.tasks(), runner);
     access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
-    start.onAccepted();
+    onAccepted(start, files);
     NodeState state = startHealthMonitor(database, topology, environment, runner);
     tuneProcess(database, runner);
     Backend started = newBackend(database, opened, diagnostics, access, state);
@@ -265,6 +265,14 @@ final class Node implements Launcher.Running {
     watch.started();
     keyTasks.start(runner, archivedKeys, encrypted);
     finishStart(database, opened, runner, objects, warmsUp);
+  }
+
+  private static void onAccepted(StartSequence start, @Nullable DirectoryStart files)
+      throws IOException {
+    start.onAccepted();
+    if (files != null) {
+      files.onAccepted();
+    }
   }
 
   private StartupWatch startWatch(@Nullable DataDirectory locked, Topology topology) {

@@ -77,6 +77,7 @@ final class NodeRecovery implements Survivor {
     this.files = new RecoveryFiles(directory);
     this.home = directory.path();
     new DirectoryStart(directory, settings).decide().requireRecoverable();
+    DirectoryStart.requireSameArchive(settings);
     files.requireRecoverable();
     this.temporary = createTemporary();
     requireOwner();

@@ -234,7 +234,7 @@ final class Wiring {
             new TransferStore(system, options.retention().tokens()), triggers.context().identity());
   }
 
-  private ArchiveWiring newArchiving(ArchiveWiring.Options archive) {
+  private ArchiveWiring newArchiving(ArchiveWiring.Options archive) throws IOException {
     ArchiveGuard.Setup setup =
         new ArchiveGuard.Setup(
             environment,

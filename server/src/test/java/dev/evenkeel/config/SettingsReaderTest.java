@@ -49,8 +49,8 @@ class SettingsReaderTest {
                     false,
                     Duration.ofSeconds(5),
                     Duration.ofDays(1),
-                    (4L << 20) * Runtime.getRuntime().availableProcessors()),
-                new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
+                    (4L << 20) * Runtime.getRuntime().availableProcessors(), ""),
+ new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
                 new FunctionSettings(
                     Map.of(),
                     Duration.ofMinutes(1),
@@ -237,7 +237,7 @@ class SettingsReaderTest {
     assertThat(read(flags, Map.of()).archiveLimits())
         .isEqualTo(
             new ArchiveLimits(
-                50L << 30, 2L << 30, true, Duration.ofSeconds(5), Duration.ZERO, 3 << 20));
+                50L << 30, 2L << 30, true, Duration.ofSeconds(5), Duration.ZERO, 3 << 20, ""));
     assertRejected(Map.of("archive-backlog-max", "10MB"), Map.of(), "must be at least 1 GB");
     assertRejected(Map.of("archive-full", "wait"), Map.of(), "leave-gap or reject-writes");
     assertThat(

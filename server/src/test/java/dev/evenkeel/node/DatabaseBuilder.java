@@ -216,8 +216,7 @@ public final class DatabaseBuilder {
             encrypted == null ? objects : encrypted,
             options,
             stores,
-            name -> MemoryBucket.in(objects, name),
-            sources);
+            name -> MemoryBucket.in(objects, name), sources, true);
     return this;
   }
 

@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation;
 
+import java.util.Optional;
+import dev.evenkeel.control.startup.ArchiveChange;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.control.startup.Obstacle;
 import dev.evenkeel.control.startup.Place;
@@ -30,6 +32,9 @@ public final class StartGuards {
 
   private @Nullable ObjectStore ownArchive;
 
+  /// Whether the operator has confirmed any change of the setting with `--previous-archive`.
+  private boolean isChangeConfirmed = true;
+
   private String stopReason = "";
 
   StartGuards(ZonedRegion region, ZonedNode node) {
@@ -50,6 +55,13 @@ public final class StartGuards {
   public void useArchive(String setting, @Nullable ObjectStore objects) {
     archiveSetting = setting;
     ownArchive = objects;
+    isChangeConfirmed = true;
+  }
+
+  /// Changes the process's `--archive` by mistake, until the next [#useArchive].
+  public void mistypeArchive(ObjectStore objects) {
+    useArchive("typo", objects);
+    isChangeConfirmed = false;
   }
 
   public String archiveSetting() {
@@ -89,6 +101,13 @@ public final class StartGuards {
   StartSequence begin(Environment environment) throws IOException {
     stopReason = "";
     try {
+      Optional<String> refusal =
+          isChangeConfirmed
+              ? Optional.empty()
+              : new ArchiveChange("file:" + archiveSetting, "").refusal(environment.disk(), false);
+      if (refusal.isPresent()) {
+        throw new IOException(refusal.get());
+      }
       return new StartSequence(
           isFenced() && !node.zone().isEmpty() ? environment.disk() : null,
           place(),

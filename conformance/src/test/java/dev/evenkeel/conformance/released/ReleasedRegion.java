@@ -99,6 +99,11 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     if (Files.exists(directory.resolve(ARCHIVE))) {
       flags.add("archive=file:" + directory.resolve(ARCHIVE));
     }
+    // The sample was written in another directory.
+    Path place = directory.resolve(subdirectory).resolve("place");
+    if (Files.exists(place)) {
+      flags.add("previous-archive=" + Files.readString(place).strip().split(" ", 2)[1]);
+    }
     flags.addAll(List.of(more));
     return start(SettingsFixture.of(directory.resolve(subdirectory), flags.toArray(String[]::new)));
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// every remembered address.
 ///
 /// ```
-/// place = the node's address ‖ " " ‖ its archive, as of its last successful start
+/// place = (the node's address | "local") ‖ " " ‖ its archive, as of its last successful start
 /// ```
 ///
 /// @param named the nodes whose addresses are in the settings
@@ -28,7 +28,11 @@ public record Place(int node, Roster.Location location, String archive, Set<Inte
 
   /// Blocks.
   void record(Disk disk) {
-    String text = location.address() + " " + archive;
+    record(disk, location.address(), archive);
+  }
+
+  static void record(Disk disk, String address, String archive) {
+    String text = address + " " + archive;
     try {
       if (!recorded(disk).equals(text)) {
         disk.replace(FILE, text + "\n");
@@ -49,6 +53,12 @@ public record Place(int node, Roster.Location location, String archive, Set<Inte
     return before.contains(" ") && hasMoved && !before.endsWith(" " + archive) && !unnamed.isEmpty()
         ? unnamed.firstEntry().getValue()
         : null;
+  }
+
+  /// Returns the archive of the last successful start, or an empty string if it is unknown.
+  static String recordedArchive(Disk disk) {
+    String[] fields = recorded(disk).split(" ", 2);
+    return fields.length == 2 ? fields[1] : "";
   }
 
   private static String recorded(Disk disk) {

@@ -1,5 +1,11 @@
 package dev.evenkeel.node.directory;
 
+import java.io.UncheckedIOException;
+import java.util.stream.Stream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import dev.evenkeel.control.startup.ArchiveChange;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
@@ -28,17 +34,57 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
   /// Fails if an existing directory shows that the node must not start. Needs no lock.
   public static void check(Settings settings) throws IOException, CommandException {
     decide(DataDirectory.requireValid(settings.dataDirectory()), settings).requireStartable();
+    requireSameArchive(settings);
   }
 
   /// Fails without a change if the node must not start.
   public StartSequence begin(Consumer<String> stop) throws IOException {
     Path path = directory.path();
-    return new StartSequence(
-        RealEnvironment.diskAt(path),
-        place(settings),
-        roster(path, settings),
-        Thread::startVirtualThread,
-        stop);
+    StartSequence start =
+        new StartSequence(
+            RealEnvironment.diskAt(path),
+            place(settings),
+            roster(path, settings),
+            Thread::startVirtualThread,
+            stop);
+    requireSameArchive(settings);
+    return start;
+  }
+
+  /// Fails if `--archive` has changed without a confirmation. Needs no lock, and changes nothing.
+  public static void requireSameArchive(Settings settings) throws IOException {
+    Path home = settings.dataDirectory().toAbsolutePath();
+    Optional<String> refusal =
+        archiveChange(settings).refusal(RealEnvironment.diskAt(home), hasDefaultArchive(home));
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
+    }
+  }
+
+  private static boolean hasDefaultArchive(Path home) throws IOException {
+    if (!(Settings.defaultArchive(home) instanceof ArchiveLocation.Directory(var archive))
+        || !Files.isDirectory(archive)) {
+      return false;
+    }
+    try (Stream<Path> entries = Files.walk(archive)) {
+      return entries.anyMatch(
+          each ->
+              archive.relativize(each).toString().matches("(backups|regions/[^/]+/(log|snapshots|journal))/.+")
+                  && Files.isRegularFile(each));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /// Call this after [StartSequence#onAccepted], which records the archive of a cluster's node.
+  public void onAccepted() throws IOException {
+    if (settings.member() == null) {
+      archiveChange(settings).recordWithoutAddress(RealEnvironment.diskAt(directory.path()));
+    }
+  }
+
+  private static ArchiveChange archiveChange(Settings settings) {
+    return new ArchiveChange(archive(settings), settings.archiveLimits().previousLocation());
   }
 
   /// Prepares the files after [#begin], and returns the restore that the node must begin, or null.
@@ -67,13 +113,13 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
 
   private static String archive(Settings settings) {
     if (!settings.isArchiveConfigured()) {
-      return "none";
+      return ArchiveChange.NONE;
     }
     return switch (settings.archive()) {
       case ArchiveLocation.Directory(var path) -> "file:" + path;
       case ArchiveLocation.Bucket(var name, var prefix, var endpoint) ->
           "s3://" + name + "/" + prefix + (endpoint == null ? "" : " at " + endpoint);
-      case ArchiveLocation.None _, ArchiveLocation.Memory _ -> "none";
+      case ArchiveLocation.None _, ArchiveLocation.Memory _ -> ArchiveChange.NONE;
     };
   }
 }

@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 ///    failure, most running nodes must find it.
 ///
 /// The cluster *adopts* an archive by writing a new marker there. That happens automatically for
-/// its first archive, and if most nodes start together with a new setting and an empty archive, as
-/// in a clone. Any other archive needs [#adopt]: a mistake that is rolled out node by node, or a
+/// its first archive, and if most nodes start together with a confirmed change to an empty archive,
+/// as in a clone. Any other archive needs [#adopt]: a mistake that is rolled out node by node, or a
 /// mount that is missing everywhere, must not move the cluster.
 ///
 /// ```
@@ -76,6 +76,7 @@ public final class ArchiveGuard {
 
   private final Setup setup;
   private final ObjectStore objects;
+  private final boolean isChangeConfirmed;
   private final CachedRecord<ArchiveIdentity> identity;
   private final RandomGenerator random;
   private final BackgroundTask task = BackgroundTask.onDemand("archive-guard", this::runOnce);
@@ -118,7 +119,9 @@ public final class ArchiveGuard {
       ArchiveOptions options,
       String fingerprint) {}
 
-  public ArchiveGuard(Setup setup, ObjectStore objects) {
+  /// @param isChangeConfirmed whether the operator has confirmed a change of the location
+  public ArchiveGuard(Setup setup, ObjectStore objects, boolean isChangeConfirmed) {
+    this.isChangeConfirmed = isChangeConfirmed;
     this.setup = setup;
     this.objects = objects;
     this.identity =
@@ -139,6 +142,31 @@ public final class ArchiveGuard {
   /// Returns what the operator must attend to, or an empty string. Does not block.
   public String problem() {
     return state.problem;
+  }
+
+  /// Fails if a single process has a new fingerprint, and does not find its archive. Its directory
+  /// may not record the previous location, or may have moved to a machine without the mount.
+  public void requireStartable() throws IOException {
+    boolean isSingleProcess = !setup.zones.mayGrow() && setup.nodes.size() >= members().size();
+    if (isChangeConfirmed || !isSingleProcess || !isEnabled()) {
+      return;
+    }
+    ArchiveIdentity known = identity.read();
+    if (known.id().isEmpty() || known.users().contains(self(false))) {
+      return;
+    }
+    String cause = "";
+    try {
+      if (exists(known.id())) {
+        return;
+      }
+    } catch (IOException e) {
+      cause = " (" + e.getMessage() + ")";
+    }
+    throw new IOException(
+        "this data directory has used an archive that this start does not find"
+            + cause
+            + ". Correct --archive or mount the directory, or continue without its backups and history with --previous-archive unknown");
   }
 
   private void runOnce() throws IOException {
@@ -316,6 +344,7 @@ public final class ArchiveGuard {
       throw refuse(id, Standing.REJECTED, FOREIGN);
     }
     if (!isMajority(survey.count(Standing.RELOCATED))
+ || (!id.isEmpty() && !isChangeConfirmed)
         || (!id.isEmpty() && !objects.list(ArchiveLayout.REGIONS, "").isEmpty())) {
       return false;
     }

@@ -52,7 +52,7 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup(
               "Backups",
               "archive",
-              "archive-endpoint archive-interval archive-max archive-backlog-max archive-full"
+              "archive-endpoint previous-archive archive-interval archive-max archive-backlog-max archive-full"
                   + " archive-compared backup-max restore-sources restore-sources-endpoint restore-sources-keys"),
           new HelpGroup(
               "Monitoring",

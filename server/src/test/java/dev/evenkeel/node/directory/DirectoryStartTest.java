@@ -54,7 +54,7 @@ class DirectoryStartTest {
 
       accept(
           directory,
-          node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/a"));
+          node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/original"));
       new RosterFile(data)
           .write(
               Roster.NONE
@@ -80,6 +80,21 @@ class DirectoryStartTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"'',without --archive", "archive=file:/typo,with the archive file:/typo"})
+  void aRunningNodesDirectoryShowsThatTheArchiveHasChanged(
+      String setting, String description, @TempDir Path data) throws Exception {
+    String node = "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 ";
+    try (DataDirectory directory = DataDirectory.open(data)) {
+      accept(directory, node(data, node + "archive=file:/second"));
+
+      DirectoryStart.check(node(data, node + "archive=file:/second"));
+      Settings changed = node(data, (node + setting).strip());
+      assertThat(catchThrowable(() -> DirectoryStart.check(changed)))
+          .hasMessageContainingAll("now starts " + description, "--previous-archive file:/second");
+    }
+  }
+
   private static void accept(DataDirectory directory, Settings settings) throws Exception {
     StartSequence start = new DirectoryStart(directory, settings).begin(_ -> {});
     var _ = start.watch(Affiliation.inMemory());
@@ -87,6 +102,6 @@ class DirectoryStartTest {
   }
 
   private static Settings node(Path data, String settings) throws Exception {
-    return SettingsFixture.of(data, ("node=1 " + settings).split(" "));
+    return SettingsFixture.of(data, ("node=1 previous-archive=file:/original " + settings).split(" "));
   }
 }

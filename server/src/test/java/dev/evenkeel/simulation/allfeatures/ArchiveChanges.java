@@ -37,7 +37,8 @@ final class ArchiveChanges {
     return cluster.storageNodes().size() >= 3;
   }
 
-  /// Restarts a process with a wrong archive, lets it lead, and corrects the mistake.
+  /// Restarts a process with a wrong archive, confirms that if the start is rejected, lets the
+  /// process lead, and corrects the mistake.
   void mistype() {
     awaitArchiving();
     new Copies(cluster).backUp();
@@ -51,7 +52,11 @@ final class ArchiveChanges {
       case SECOND_LOCATION -> cluster.bucket.store().copyTo(wrong);
     }
     String setting = node.guards().archiveSetting();
-    restart(node, mistake == Mistake.EMPTY_MOUNT_POINT ? setting : "typo", new Elsewhere(wrong));
+    stop(node);
+    if (mistake != Mistake.EMPTY_MOUNT_POINT && !node.zone().isEmpty()) {
+      requireRejected(node, new Elsewhere(wrong));
+    }
+    start(node, mistake == Mistake.EMPTY_MOUNT_POINT ? setting : "typo", new Elsewhere(wrong));
     lead(node);
     new Copies(cluster).backUp();
     cluster.site.once("VerifyArchive", "{}");
@@ -99,13 +104,29 @@ final class ArchiveChanges {
     cluster.admin.request("SnapshotArchive", "snapshotsUpTo");
   }
 
+  private void requireRejected(ZonedNode node, ObjectStore wrong) {
+    node.guards().mistypeArchive(wrong);
+    node.resume(false);
+    calls.await(
+        "the start with another archive is rejected",
+        () -> node.guards().stopReason().contains("--previous-archive") && !node.machine().isUp());
+  }
+
   private void restart(ZonedNode node, String setting, @Nullable ObjectStore archive) {
+    stop(node);
+    start(node, setting, archive);
+  }
+
+  private void stop(ZonedNode node) {
     calls.await("all processes serve", cluster.region::serves);
     if (hasPeers() && !node.zone().isEmpty()) {
       cluster.admin.awaitSafeToStop(node);
     }
     node.stopGracefully();
     calls.await("the process exits", () -> !node.machine().isUp());
+  }
+
+  private void start(ZonedNode node, String setting, @Nullable ObjectStore archive) {
     node.guards().useArchive(setting, archive);
     node.resume(false);
     calls.await("all processes serve", cluster.region::serves);
