@@ -190,7 +190,7 @@ tests:
       - *a-evaluates
       - *a-has-a-receiver
       - {series: 'evenkeel_disaster_loss_seconds{instance="a"}', values: 5x9 65+60x50}
-      - {series: 'evenkeel_alarm_firing{alarm="ArchiveProblem", severity="ticket", instance="a"}', values: _x16 1x44}
+      - {series: 'evenkeel_alarm_firing{alarm="ArchiveProblem", severity="page", instance="a"}', values: _x16 1x44}
       - {series: 'evenkeel_scrub_findings_total{instance="a", kind="file"}', values: 0x9 1x50}
       - {series: 'evenkeel_scrub_unresolved{instance="a"}', values: 0x10 1x49}
     promql_expr_test: [*nothing-has-fired]

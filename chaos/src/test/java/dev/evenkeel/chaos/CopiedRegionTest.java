@@ -66,7 +66,7 @@ class CopiedRegionTest {
           LIMIT,
           "the end of the refill",
           () -> east.attempt("replicas", "verify", "orders").status() == 0);
-      assertThat(east.run("replicas", "repair", "orders", "--from", "west"))
+      assertThat(east.run("replicas", "repair", "orders", "--from", "west", "--yes"))
           .contains("rewrote 0 items");
     }
   }

@@ -72,7 +72,7 @@ class TwoClustersTest {
       Executable.Result verified = east.attempt("replicas", "verify", "orders");
       assertThat(verified.output()).contains("\"victim\"}} in west differs from east");
       assertThat(verified.status()).isOne();
-      east.run("replicas", "repair", "orders", "--from", "east");
+      east.run("replicas", "repair", "orders", "--from", "east", "--yes");
       assertThat(items(west)).isEqualTo(expected);
     }
   }

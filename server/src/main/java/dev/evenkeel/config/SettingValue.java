@@ -90,6 +90,9 @@ public record SettingValue(String source, String value) {
   /// Parses a [#duration], or a number of weeks, months or years. A month has 31 days and a year
   /// 366, so that a retention never ends before the calendar says.
   public Duration retention() throws CommandException {
+    if (value.strip().matches("[0-9]+ ?M")) {
+      throw invalid("a duration with a clear unit: use mo for months, or m for minutes");
+    }
     String text = value.strip().toLowerCase(Locale.ROOT);
     Matcher retention = LONG_DURATION.matcher(text);
     if (!retention.matches()) {

@@ -51,7 +51,7 @@ class CommandsOnANodeTest {
 
   @Test
   void statusShowsTheNode() {
-    assertThat(shell.run("status", "--endpoint", endpoint)).isZero();
+    assertThat(shell.run("status", "--wait", "--endpoint", endpoint)).isZero();
     assertThat(shell.out()).startsWith("{\"region\":\"local\",\"nodes\":[{\"node\":1,");
   }
 

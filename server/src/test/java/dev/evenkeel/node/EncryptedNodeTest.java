@@ -61,7 +61,7 @@ class EncryptedNodeTest {
     assertThat(shell.run("create", "places", "country", "--endpoint", endpoint)).isZero();
     assertThat(shell.run("tables", "--endpoint", endpoint)).isZero();
     assertThat(shell.out()).contains("places");
-    assertThat(shell.run("status", "--endpoint", endpoint)).isZero();
+    assertThat(shell.run("status", "--wait", "--endpoint", endpoint)).isZero();
   }
 
   /// The certificate is valid for two days.

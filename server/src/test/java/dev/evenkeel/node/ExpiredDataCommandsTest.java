@@ -22,13 +22,12 @@ class ExpiredDataCommandsTest {
   void aScheduleStatesWhatItsSettingsMean() throws Exception {
     try (KeyedNode node = new KeyedNode(directory, "zones=1")) {
       node.root().createTable("things", "").ok();
-      assertThat(schedule(node, "0 3 * * ? *", "6M"))
-          .contains(
-              "Each backup expires after 6 minutes.",
-              "for months, pass --keep 6mo",
-              "the retention of 6 minutes is shorter than the 1 day between two runs");
-      assertThat(schedule(node, "0 0 3 * * *", "1y"))
-          .contains("after 366 days", "the expression has no '?'")
+      assertThat(schedule(node, "0 3 * * ? *", "6M")).contains("use mo for months");
+      assertThat(schedule(node, "0 3 * * ? *", "6m")).contains("for months, pass --keep 6mo");
+      assertThat(schedule(node, "0 0 3 * * *", "1y")).contains("ambiguous without a '?'");
+      assertThat(node.run(node.root(), "backup", "schedules").text()).doesNotContain("nightly");
+      assertThat(schedule(node, "0 0 3 * ? *", "1y"))
+          .contains("after 366 days")
           .containsPattern("Next runs: (\\S+-03T00:00:00Z(, |\n)){3}");
       assertThat(schedule(node, "0 20-2 ? * SAT-SUN *", "6mo"))
           .contains("after 186 days")

@@ -78,7 +78,7 @@ class FleetCommandsTest extends NodeCommands {
 
   @Test
   void textStatusSummarizesRegion() {
-    assertThat(succeed("status", "--text", "--endpoint", endpoint()))
+    assertThat(succeed("status", "--wait", "--text", "--endpoint", endpoint()))
         .matches(
             "(?s)region local is available, but is not protected against a disaster\n  one node: .*\n  archive \\d+ s behind\n  a disaster now would lose all data.*\n  scrub: .*\n\nNODE .*");
   }

@@ -44,7 +44,7 @@ public record SampleRequests(Set<String> targets, List<String> identityActions) 
         'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]},
       'KeyId':'alias/aws/dynamodb','Alarm':'DiskFull','Level':'info','Seconds':1,'Id':'id','Kind':'error','Observations':[],
       'FunctionName':'audit','EventSourceArn':'$T/stream/2026-01-01T00:00:00.000','StartingPosition':'LATEST',
-      'Name':'nightly','Cron':'rate(1 day)','KeepSeconds':60,'Paused':true,'Source':'prod','Code':'code','Pace':'normal','Value':'1',
+      'Name':'nightly','Cron':'rate(1 day)','KeepSeconds':86400,'Paused':true,'Source':'prod','Code':'code','Pace':'normal','Value':'1',
       'UUID':'00000000-0000-0000-0000-000000000000','SweepId':1,
       'Resource':'arn:aws:lambda:local:000000000000:event-source-mapping:00000000-0000-0000-0000-000000000000'
       """

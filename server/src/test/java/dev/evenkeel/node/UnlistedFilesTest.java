@@ -83,7 +83,7 @@ class UnlistedFilesTest {
         // Only a healthy cluster deletes the files.
         Await.until(
             "the problem shows",
-            () -> shell.run("status") == 0 && shell.out().contains("can be neither written"));
+            () -> shell.run("status") == 1 && shell.out().contains("can be neither written"));
         assertThat(
                 client.call("GetItem", "{'TableName':'things','Key':{'p':{'N':'7'}}}").ok().body())
             .contains("xxx");

@@ -317,6 +317,9 @@ public record RestoreFromSource(
     if (reach.micros() == 0 || (atMillis != null && reach.micros() < wanted)) {
       throw new IOException("it is missing " + reach.missing() + advice(reach, atMillis != null));
     }
+    if (atMillis != null) {
+      source.requireNotSkipped(wanted, time.wallMicros());
+    }
     List<Restore> restores = new ArrayList<>();
     for (Table table : tables) {
       if (reach.micros() / 1_000 < table.identity().createdMillis()) {

@@ -1,5 +1,7 @@
 package dev.evenkeel.control.backups;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
@@ -32,9 +34,6 @@ public record ScheduleOperations(
   private static final int TABLES_MAX = 100;
   private static final int RUNS_SHOWN = 3;
 
-  /// Enough to include the weekend of a daily schedule that skips it.
-  private static final int RUNS_COMPARED = 8;
-
   private static final int EXPIRED_MAX = 100;
   private static final Shape<String> NAME = Shape.name(1, 64);
 
@@ -46,6 +45,7 @@ public record ScheduleOperations(
       PUT.optional("Tables", Shape.list(RestoredTables.NAME, 0, TABLES_MAX));
   private static final Member<String> PREFIX =
       PUT.optional("Prefix", Shape.string(0, Limits.TABLE_NAME_CHARS_MAX));
+  private static final Member<Boolean> CONFIRMED = PUT.optional("Confirmed", Shape.bool());
   private static final Structure PUT_INPUT = PUT.build();
 
   private static final Structure.Builder PAUSE = Structure.of("PauseBackupScheduleInput");
@@ -88,7 +88,13 @@ public record ScheduleOperations(
     long now = time.wallMillis();
     BackupSchedule.Rule rule = rule(request, now);
     @Nullable BackupSchedule changed =
-        runner.store().change(name, before -> before.restarted(rule, before.pausedBecause(), now));
+        runner.store().change(name, before -> {
+          BackupSchedule next = before.restarted(rule, before.pausedBecause(), now);
+          if (!request.get(CONFIRMED, false)) {
+            requireNoNewlyExpired(before, next);
+          }
+          return next;
+        });
     if (changed != null) {
       return List.of(changed);
     }
@@ -104,6 +110,24 @@ public record ScheduleOperations(
             "",
             new BackupSchedule.Round(1, now, rule.nextMillis(now), false, ""));
     return runner.store().add(added) ? List.of(added) : put(request);
+  }
+
+  private void requireNoNewlyExpired(BackupSchedule before, BackupSchedule next) {
+    List<Backup> expired = new ArrayList<>(runner.expired(next));
+    Set<String> earlier = runner.expired(before).stream().map(Backup::id).collect(Collectors.toSet());
+    expired.removeIf(each -> earlier.contains(each.id()));
+    if (!expired.isEmpty()) {
+      throw ApiException.validation(
+          "A retention of "
+              + Durations.inWords(next.rule().keepSeconds())
+              + " makes "
+              + (expired.size() == 1 ? "1 backup" : expired.size() + " backups")
+              + " expire, up to "
+              + expired.getLast().name()
+              + " of table "
+              + expired.getLast().table().name()
+              + "; to confirm that, pass --yes (Confirmed in the API)");
+    }
   }
 
   private BackupSchedule.Rule rule(Members request, long now) {
@@ -136,6 +160,9 @@ public record ScheduleOperations(
           "Invalid cron expression '"
               + cron
               + "': use the six fields of AWS (minute, hour, day of month, month, day of week, year), such as '0 3 * * ? *' for 03:00 UTC, or 'rate(6 hours)'");
+    }
+    if (!rule.ambiguity().isEmpty()) {
+      throw ApiException.validation("Invalid schedule: " + rule.ambiguity());
     }
     return rule;
   }
@@ -172,12 +199,13 @@ public record ScheduleOperations(
 
   /// Adds what a changed schedule will do, so that a mistake shows before it costs a backup.
   private JsonOut effects(BackupSchedule schedule, JsonOut out) {
-    List<Long> runs = schedule.rule().nextMillis(time.wallMillis(), RUNS_COMPARED);
+    List<Long> runs = schedule.rule().nextMillis(time.wallMillis(), RUNS_SHOWN);
     List<Backup> expired = runner.expired(schedule);
     out.strings(
             "nextRuns",
-            runs.stream().limit(RUNS_SHOWN).map(at -> Instant.ofEpochMilli(at).toString()).toList())
-        .strings("warnings", warnings(schedule.rule(), runs))
+            runs.stream().map(at -> Instant.ofEpochMilli(at).toString()).toList())
+        // The CLI of release 0.6.0 requires this member.
+        .strings("warnings", List.of())
         .number("expiredCount", expired.size())
         .array("expired");
     for (Backup backup : expired.reversed().stream().limit(EXPIRED_MAX).toList()) {
@@ -189,29 +217,6 @@ public record ScheduleOperations(
           .end();
     }
     return out.endArray();
-  }
-
-  private static List<String> warnings(BackupSchedule.Rule rule, List<Long> runs) {
-    List<String> warnings = new ArrayList<>();
-    if (rule.expression().startsWith("cron(") && !rule.expression().contains("?")) {
-      // Other schedulers also have six fields, but begin with the seconds.
-      warnings.add(
-          "the expression has no '?', so AWS would reject it. Its fields are minute, hour, day of"
-              + " month, month, day of week and year; '0 3 * * ? *' runs daily at 03:00 UTC");
-    }
-    long interval = 0;
-    for (int i = 1; i < runs.size(); i++) {
-      interval = Math.max(interval, (runs.get(i) - runs.get(i - 1)) / 1_000);
-    }
-    if (rule.keepSeconds() < interval) {
-      warnings.add(
-          "the retention of "
-              + Durations.inWords(rule.keepSeconds())
-              + " is shorter than the "
-              + Durations.inWords(interval)
-              + " between two runs, so each new backup makes all earlier ones expire");
-    }
-    return warnings;
   }
 
   private JsonOut describe(List<BackupSchedule> schedules) {

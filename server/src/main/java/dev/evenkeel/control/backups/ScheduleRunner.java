@@ -290,6 +290,9 @@ public final class ScheduleRunner {
           ? ""
           : "paused because " + schedule.pausedBecause() + "; see 'evenkeel backup resume'";
     }
+    if (!schedule.ruleProblem().isEmpty()) {
+      return schedule.ruleProblem();
+    }
     if (round.nextMillis() == Long.MAX_VALUE) {
       return "its expression names no time within a year";
     }
@@ -306,7 +309,7 @@ public final class ScheduleRunner {
             new Symptom(
                 AlarmKind.BACKUP_MISSED,
                 "schedule " + each.name(),
-                "schedule " + each.name() + " is not taking its backups",
+                "schedule " + each.name() + (each.ruleProblem().isEmpty() ? " is not taking its backups" : " is ambiguous"),
                 problem(each)))
         .toList();
   }

@@ -219,7 +219,7 @@ public final class RegionFleet implements Fleet {
           "This region has no archive: start its nodes with the lost region's --archive");
     }
     try {
-      return new Plan(0, restorer.restore(id, atMillis, masterKey, isDryRun));
+      return restorer.restore(id, atMillis, masterKey, isDryRun);
     } catch (IOException e) {
       throw ApiException.validation("The archive cannot be used: " + e.getMessage());
     }

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.fleet;
 
+import dev.evenkeel.frontend.api.admin.Fleet;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -100,7 +101,7 @@ public final class RegionRestorer {
   ///   time
   /// @param masterKey the content of a lost node's `master.key`, or empty
   /// @return a human-readable summary of what is, or would be, restored
-  String restore(String region, @Nullable Long atMillis, byte[] masterKey, boolean isDryRun)
+  Fleet.Plan restore(String region, @Nullable Long atMillis, byte[] masterKey, boolean isDryRun)
       throws IOException {
     ArchivedRegions.Found source = source(region);
     SystemTableSnapshot newest;
@@ -121,6 +122,9 @@ public final class RegionRestorer {
             catalogue, identities, autoadmin.backups(), marks, atMillis, isDryRun);
     List<String> warnings = new ArrayList<>(state.warnings());
     SystemTableSnapshot access = afterRecoveries(source, newest, warnings);
+    if (source.coverage().isEstimated()) {
+      warnings.add("a progress object is damaged, so the writes of the last seconds may be incomplete");
+    }
     String keySummary = keys.restore(access, masterKey, isDryRun);
     resources.restoreIamAndBackups(newest, access, system.tables(), archive);
     resources.restoreSchedules(newest, schedules);
@@ -128,6 +132,7 @@ public final class RegionRestorer {
     List<Trigger> sourceTriggers = new TriggerStore(system).all();
     List<String> names = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
+    List<String> problems = new ArrayList<>(warnings);
     for (Table table : system.tables()) {
       Backup.@Nullable Moment moment = state.moments().get(table.id());
       @Nullable String reason =
@@ -138,9 +143,12 @@ public final class RegionRestorer {
         names.add(table.name());
       } else {
         skipped.add(table.name() + " (" + reason + ")");
+        if (resources.isMissing(table)) {
+          problems.add("table " + table.name() + " is not restored: " + reason);
+        }
       }
     }
-    return (isDryRun ? "would restore " : "restoring ")
+    String summary = (isDryRun ? "would restore " : "restoring ")
         + (names.size() == 1 ? "1 table" : names.size() + " tables")
         + " of region "
         + source.id()
@@ -152,10 +160,8 @@ public final class RegionRestorer {
         + keySummary
         + settings(newest)
         + renaming(system.tables().getFirst())
-        + warnings.stream().map(each -> "; " + each).collect(Collectors.joining())
-        + (source.coverage().isEstimated()
-            ? "; a progress object is damaged, so the writes of the last seconds may be incomplete"
-            : "");
+        + warnings.stream().map(each -> "; " + each).collect(Collectors.joining());
+    return new Fleet.Plan(0, summary, problems);
   }
 
   /// The source's values may not suit this cluster's zones and machines, so they are only named.

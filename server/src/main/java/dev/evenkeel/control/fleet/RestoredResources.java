@@ -189,6 +189,11 @@ final class RestoredResources {
     return null;
   }
 
+  /// Whether a skipped table should be in this cluster, and is not.
+  boolean isMissing(Table source) {
+    return source.status() != Table.Status.DELETING && !source.isInternal() && !isHere(source);
+  }
+
   private void noteIfGlobal(Table source) {
     @Nullable GlobalTable global = source.global();
     if (global != null) {

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.status;
 
+import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.admin.StatusReport;
@@ -101,6 +102,18 @@ public final class BackupAges {
 
   private long ageSeconds(Latest latest) {
     return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, time.wallMillis() - latest.millis));
+  }
+
+  List<Problem> problems() {
+    return schedules.get().stream()
+        .filter(each -> !each.ruleProblem().isEmpty())
+        .map(each ->
+            new Problem(
+                "schedule " + each.name(),
+                "ambiguous",
+                "backup schedule " + each.name() + ": " + each.ruleProblem(),
+                "backup schedule " + each.name() + " is no longer ambiguous"))
+        .toList();
   }
 
   /// Writes the status into the current object.

@@ -105,6 +105,7 @@ public final class RegionHealth {
     problems.addAll(scrub.problems());
     problems.addAll(disaster.archive().problems());
     problems.addAll(disaster.problems());
+    problems.addAll(disaster.backups().problems());
     problems.addAll(replication.problems());
     problems.addAll(limits.problems());
     boolean serves = !fleet.isRouterOnly() || reachesMostLeaders(problems);

@@ -25,6 +25,9 @@ public record BackupSchedule(
 
   private static final long MINUTE_MILLIS = 60_000;
 
+  /// Up to this number, minutes of retention may have been meant as months.
+  private static final int MONTHS_MAX = 120;
+
   /// What the operator has chosen.
   ///
   /// @param prefix selects more tables by the start of their names; null for none
@@ -34,6 +37,44 @@ public record BackupSchedule(
     public boolean selects(Table table) {
       return !table.isInternal()
           && (tables.contains(table.name()) || (prefix != null && table.name().startsWith(prefix)));
+    }
+
+    /// Explains why the rule probably differs from what was meant, or returns an empty string.
+    /// Other schedulers also have six fields, but begin with the seconds. Other backup tools read
+    /// the unit `m` as months.
+    public String ambiguity() {
+      if (expression.startsWith("cron(") && !expression.contains("?")) {
+        return "the expression '"
+            + expression
+            + "' is ambiguous without a '?' for the day of month or the day of week; its fields are"
+            + " minute, hour, day of month, month, day of week and year, as in '0 3 * * ? *' for 03:00 UTC";
+      }
+      long minutes = keepSeconds / 60;
+      return keepSeconds % 60 == 0 && minutes <= MONTHS_MAX && !runsTwiceWithin(minutes)
+          ? "a retention of "
+              + minutes
+              + (minutes == 1 ? " minute" : " minutes")
+              + " ends before the next backup; for months, pass --keep "
+              + minutes
+              + "mo"
+          : "";
+    }
+
+    /// Considers only the times of day, so that the result does not depend on the date.
+    private boolean runsTwiceWithin(long minutes) {
+      Schedule times =
+          Schedule.parse(
+              expression.replaceFirst("^(cron\\(\\s*\\S+\\s+\\S+).*", "$1 * * ? *)"), ZoneOffset.UTC);
+      long previous = -minutes;
+      for (long minute = 1; minute <= Duration.ofDays(2).toMinutes(); minute++) {
+        if (times.includes(Instant.ofEpochMilli(minute * MINUTE_MILLIS), Instant.EPOCH)) {
+          if (minute - previous <= minutes) {
+            return true;
+          }
+          previous = minute;
+        }
+      }
+      return false;
     }
 
     /// Returns the first time after the given one, or `Long.MAX_VALUE` if it is too far away.
@@ -108,6 +149,14 @@ public record BackupSchedule(
         name, newToken, rule, isPaused() ? pausedBecause : reason, round.with(true, ""));
   }
 
+  /// Returns what the operator must correct in the rule, or an empty string.
+  public String ruleProblem() {
+    String ambiguity = rule.ambiguity();
+    return ambiguity.isEmpty()
+        ? ""
+        : ambiguity + ". No backup expires until you run 'evenkeel backup schedule " + name + "' again";
+  }
+
   public String backupName() {
     return name + "-" + round.number;
   }
@@ -132,8 +181,11 @@ public record BackupSchedule(
   }
 
   /// Selects this schedule's backups that have expired. Rounds, not times, tell which good backup
-  /// of a table is its newest.
+  /// of a table is its newest. Nothing expires under an ambiguous rule of an earlier release.
   public List<Backup> expired(List<Backup> all, long nowMillis) {
+    if (!rule.ambiguity().isEmpty()) {
+      return List.of();
+    }
     List<Backup> own = all.stream().filter(this::owns).toList();
     Map<Long, Long> newestGood = new HashMap<>();
     own.stream()

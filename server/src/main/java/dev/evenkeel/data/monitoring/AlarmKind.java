@@ -15,7 +15,7 @@ public enum AlarmKind {
   CANARY_SILENT("CanarySilent", false, 0),
   RECOVERED_TWICE("RecoveredTwice", true, 0),
   SCRUB_FINDING("ScrubFinding", true, 0),
-  ARCHIVE_PROBLEM("ArchiveProblem", false, 300),
+  ARCHIVE_PROBLEM("ArchiveProblem", true, 300),
   BACKUP_MISSED("BackupMissed", false, 0),
   UNDER_REPLICATED("UnderReplicated", false, 600),
   DISK_FULL("DiskFull", true, 60),

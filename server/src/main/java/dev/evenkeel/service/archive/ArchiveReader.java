@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.cluster.catalogue.LedgerRecord;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
@@ -49,6 +50,24 @@ public final class ArchiveReader implements AutoCloseable {
         throw new IOException(gap.describe());
       }
     }
+  }
+
+  /// Explains why a time cannot be restored from a timeline whose clock has jumped over it and is
+  /// still ahead, or returns an empty string. The writes up to that time have later commit times.
+  String uncorrectedJump(long micros, long nowMicros) {
+    if (coverage.latest(ArchiveContext.SYSTEM) - nowMicros <= RecoveryWindow.CLOCK_STEP_MAX) {
+      return "";
+    }
+    return Gap.merged(coverage.gaps(Gap.SKIPPED)).stream()
+        .filter(gap -> micros > gap.from() && micros < gap.to())
+        .findFirst()
+        .map(gap ->
+            "the cluster's clock was ahead, and skipped from "
+                + LostRegion.time(gap.from())
+                + " to "
+                + LostRegion.time(gap.to())
+                + ", so earlier writes would be missing; pass a time outside that period with --at, or omit --at")
+        .orElse("");
   }
 
   /// See [ArchiveReaders#loss].

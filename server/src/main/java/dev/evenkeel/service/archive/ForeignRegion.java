@@ -119,6 +119,14 @@ public final class ForeignRegion implements AutoCloseable {
     }
   }
 
+  /// @throws IOException if the clock of the source has jumped over the time, and is still ahead
+  public void requireNotSkipped(long micros, long nowMicros) throws IOException {
+    String error = reader.uncorrectedJump(micros, nowMicros);
+    if (!error.isEmpty()) {
+      throw new IOException(error);
+    }
+  }
+
   /// Returns a warning for each snapshot that has been found incomplete or damaged so far.
   public List<String> skippedSnapshots() {
     return reader.skippedSnapshots();

@@ -24,10 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// which cannot be told apart, so such a time is rejected too.
 final class FrozenCommits {
 
-  /// Beyond this much of a group's log, only the headers of its batches are examined, as they are
-  /// for damaged batches.
-  private static final long READ_BYTES_MAX = 64L << 20;
-
   private final ArchiveReader reader;
   private final Partitioning table;
   private final long micros;
@@ -41,7 +37,7 @@ final class FrozenCommits {
   private long slot;
 
   private long previous;
-  private long bytesRead;
+  
   private boolean isFound;
 
   private FrozenCommits(ArchiveReader reader, Partitioning table, long micros) {
@@ -137,9 +133,8 @@ final class FrozenCommits {
 
   /// Returns whether the search continues.
   private boolean examine(ArchivedHistory history, LogBatch batch) throws IOException {
-    boolean isRead = batch.micros() > micros && bytesRead < READ_BYTES_MAX;
-    List<Entry> entries = isRead ? history.entriesIfIntact(batch) : List.of();
-    bytesRead += isRead ? batch.bytes() : 0;
+    // A header shows frozen times only if no other commit is in its batch.
+    List<Entry> entries = batch.micros() > micros ? history.entriesIfIntact(batch) : List.of();
     if (entries.isEmpty()) {
       advance(batch.micros(), batch.last() - slot);
     } else {

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
@@ -34,6 +35,12 @@ public final class LostRegion implements AutoCloseable {
     this.coverage = reader.coverage();
     this.catalogue = new ArchivedCatalogue(reader, stores);
     this.allowsCuts = allowsCuts;
+  }
+
+  /// An archive in a data directory has none, and neither has a timeline that was abandoned at once.
+  boolean hasCatalogue() {
+    return coverage.latest(ArchiveContext.SYSTEM) > 0
+        || coverage.lastSlot(SystemPartition.ID) > 0;
   }
 
   /// Returns the catalogue at the end of its archived log.
@@ -91,7 +98,9 @@ public final class LostRegion implements AutoCloseable {
               + time(micros)
               + ", or the cluster's clock was set back past it. Choose another time with --at, or omit --at");
     }
-    String clockError = reader.clockError(ArchiveContext.SYSTEM, ledger, micros);
+    String jump = reader.uncorrectedJump(micros, now);
+    String clockError =
+        jump.isEmpty() ? reader.clockError(ArchiveContext.SYSTEM, ledger, micros) : jump;
     if (!clockError.isEmpty()) {
       throw ApiException.validation("Cannot restore to " + time(micros) + ": " + clockError);
     }

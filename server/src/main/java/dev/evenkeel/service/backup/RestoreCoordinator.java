@@ -1,5 +1,6 @@
 package dev.evenkeel.service.backup;
 
+import dev.evenkeel.service.archive.SharedBackups;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.model.ApiException;
@@ -59,6 +60,8 @@ public final class RestoreCoordinator {
 
   /// Progress is recorded after this many chunks.
   private static final int PROGRESS_CHUNKS = 32;
+
+  private static final String PURGE = "deleted-backups";
 
   private final ArchiveContext context;
   private final Groups groups;
@@ -160,7 +163,13 @@ public final class RestoreCoordinator {
   /// Removes the objects and records of deleted backups, and returns whether none remain. A failed
   /// backup keeps its record until it expires.
   private boolean purgeDeletedBackups() {
+    if (!cooldown.isOver(PURGE)) {
+      return false;
+    }
+    long startedAt = context.time().monotonicNanos();
+    SharedBackups shared = new SharedBackups(context);
     boolean isDone = true;
+    @Nullable Exception failure = null;
     try {
       for (Backup backup : context.backups().inState(Backup.State.DELETED)) {
         if (backup.hasFailed() && backup.parts().isEmpty()) {
@@ -169,22 +178,39 @@ public final class RestoreCoordinator {
         if (!context.isSystemLeader().getAsBoolean()) {
           return false;
         }
-        context.objects().deleteAll(RegionArchive.backupDirectory(backup));
-        // Until its table is gone, the record keeps the deletion from starting another final
-        // backup.
-        if (backup.isFinal() && context.catalogue().owner(backup.table().id()) != null) {
-          isDone = false;
-        } else if (backup.hasFailed()) {
-          context.backups().change(backup.id(), Backup::withoutParts);
-        } else {
-          context.backups().remove(backup.id());
+        try {
+          isDone &= purge(backup, shared.of(backup));
+        } catch (SharedBackups.UnknownUseException e) {
+          failure = e;
         }
       }
-      return isDone;
     } catch (ApiException | IOException e) {
-      task.failed("cannot remove a deleted backup", e);
+      failure = e;
+    }
+    if (failure instanceof SharedBackups.UnknownUseException) {
+      cooldown.failed(PURGE, startedAt, failure);
+    }
+    if (failure != null) {
+      task.failed("cannot remove a deleted backup", failure);
+    }
+    return isDone && failure == null;
+  }
+
+  private boolean purge(Backup backup, SharedBackups.Use use) throws IOException {
+    if (use == SharedBackups.Use.NONE) {
+      context.objects().deleteAll(RegionArchive.backupDirectory(backup));
+    }
+    // Until its table is gone, the record keeps the deletion from starting another final backup.
+    if (use == SharedBackups.Use.UNSETTLED
+        || (backup.isFinal() && context.catalogue().owner(backup.table().id()) != null)) {
       return false;
     }
+    if (backup.hasFailed()) {
+      context.backups().change(backup.id(), Backup::withoutParts);
+    } else {
+      context.backups().remove(backup.id());
+    }
+    return true;
   }
 
   private boolean tryLoad(Table table) {

@@ -133,9 +133,10 @@ public final class GlobalTables {
 
   /// Rewrites the damaged items from one region's copy. Blocks for a limited time.
   ///
+  /// @param source null to only count them
   /// @param from the position that the previous call returned; empty at first
   public ReplicaRepair.Result repair(
-      Table table, GlobalTable global, GlobalDefinition.Replica source, Bytes from)
+      Table table, GlobalTable global, GlobalDefinition.@Nullable Replica source, Bytes from)
       throws IOException, InterruptedException {
     definitions.requireComplete(table, global);
     return new ReplicaRepair(region, items, table, global).run(source, from);

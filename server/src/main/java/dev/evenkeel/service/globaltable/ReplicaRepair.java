@@ -1,5 +1,6 @@
 package dev.evenkeel.service.globaltable;
 
+import org.jspecify.annotations.Nullable;
 import dev.evenkeel.cluster.message.VersionPage;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
@@ -32,7 +33,7 @@ public final class ReplicaRepair {
   private final GlobalTable global;
 
   /// @param next the position at which the repair continues; empty at the end
-  public record Result(long rewritten, Bytes next) {}
+  public record Result(long damaged, Bytes next) {}
 
   /// The damaged items from a position up to `next`, with the entries of the replicas that have
   /// one.
@@ -45,9 +46,10 @@ public final class ReplicaRepair {
     this.global = global;
   }
 
-  Result run(GlobalDefinition.Replica source, Bytes from) throws IOException, InterruptedException {
+  /// @param source null to count the damaged items without changing them
+  Result run(GlobalDefinition.@Nullable Replica source, Bytes from) throws IOException, InterruptedException {
     long started = region.time().monotonicNanos();
-    long rewritten = 0;
+    long damaged = 0;
     Bytes next = from;
     do {
       Page page = confirmed(next);
@@ -55,14 +57,14 @@ public final class ReplicaRepair {
       for (Bytes place : page.damaged.keySet()) {
         keys.add(StoredKeys.keyAt(table.schema().keys(), place));
       }
-      for (int i = 0; i < keys.size(); i += PeerMessage.KEYS_MAX) {
+      for (int i = 0; source != null && i < keys.size(); i += PeerMessage.KEYS_MAX) {
         rewrite(source, keys.subList(i, Math.min(keys.size(), i + PeerMessage.KEYS_MAX)));
       }
-      rewritten += keys.size();
+      damaged += keys.size();
       next = page.next;
     } while (next.length() > 0
         && region.time().monotonicNanos() - started < CALL_DURATION.toNanos());
-    return new Result(rewritten, next);
+    return new Result(damaged, next);
   }
 
   /// The replicas are read at different moments, so a difference counts only if it is seen twice.

@@ -60,7 +60,7 @@ final class Housekeeping {
     long sent = all.now();
     calls.ok(
         "PutBackupSchedule",
-        "{'Name':'%s','Prefix':'%s','Cron':'%s','KeepSeconds':%d}"
+        "{'Name':'%s','Prefix':'%s','Cron':'%s','KeepSeconds':%d,'Confirmed':true}"
             .formatted(name, prefix, cron, retention.toSeconds()));
     backups.retain(name, retention.toNanos() / 1_000, all.since(sent));
   }
@@ -83,7 +83,7 @@ final class Housekeeping {
     protect();
     putSchedule("nightly", Cluster.ORDERS, "rate(1 minute)", MONTH);
     awaitNightly(2);
-    putSchedule("nightly", Cluster.ORDERS, "0 3 * * ? *", Duration.ofMinutes(1));
+    putSchedule("nightly", Cluster.ORDERS, "0 3 * * ? *", Duration.ofSeconds(59));
     all.sleepUpTo(WAIT_NANOS);
     ClientResponse list = expired.list();
     List<String> ids = ExpiredData.ids(list, "backup nightly");

@@ -165,7 +165,7 @@ class LatestStateTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void regionThatIsLostWithItsClockAheadWarnsOfSkippedTimes(boolean restarts) {
+  void regionThatIsLostWithItsClockAheadRejectsSkippedTimes(boolean restarts) {
     RecoverableRegion region = new RecoverableRegion(9);
     long before = region.quietTime();
     region.calls.sleep(2 * SECOND);
@@ -173,11 +173,15 @@ class LatestStateTest {
     region.put(1);
     long skipped = region.quietTime() - 2 * 3_600;
     Calls next = region.replace();
-    next.region.clockError(3 * HOUR_MICROS);
-
     String request = "{'At':%d,'DryRun':true}";
+    next.region.clockError(0);
+    assertThat(next.once("RestoreRegion", request.formatted(skipped)).body())
+        .contains("ValidationException", "clock was ahead, and skipped from");
+
+    // Once that time has passed, the jump cannot be told from a period in which the region was down.
+    next.region.clockError(3 * HOUR_MICROS);
     assertThat(next.ok("RestoreRegion", request.formatted(skipped)).body())
-        .contains("clock skipped from");
+        .containsPattern("\"problems\":.*clock skipped from");
     assertThat(next.ok("RestoreRegion", request.formatted(before)).body())
         .doesNotContain("missing");
   }

@@ -61,6 +61,49 @@ class TimelineDeletionTest {
     assertThat(delete(calls, id, code).body()).contains("deleted timeline");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBackupKeepsItsObjectsWhileAnotherTimelineListsIt(boolean originalDeletesFirst)
+      throws IOException {
+    Calls drill = startDrill();
+    Calls first = originalDeletesFirst ? lost : drill;
+    Calls second = originalDeletesFirst ? drill : lost;
+
+    first.ok("DeleteBackup", "{" + backup(first) + "}");
+    first.sleep(10 * SECOND);
+    second.ok("RestoreTableFromBackup", "{" + backup(second) + ",'TargetTableName':'copy'}");
+    second.awaitActive("copy");
+    assertThat(second.scan("copy")).containsExactly("k");
+
+    second.ok("DeleteBackup", "{" + backup(second) + "}");
+    second.sleep(10 * SECOND);
+    assertThat(archive.list("backups/", "")).isEmpty();
+  }
+
+  private Calls startDrill() {
+    Calls drill = start(2, 0);
+    drill.ok("RestoreRegion", "{}");
+    drill.awaitActive("one");
+    drill.sleep(10 * SECOND);
+    return drill;
+  }
+
+  private static String backup(Calls calls) {
+    return "'BackupArn':'%s'".formatted(Calls.member(calls.ok("ListBackups", "{}"), "BackupArn"));
+  }
+
+  @Test
+  void aRestoreReportsATableWhoseNameIsTakenButNotOneThatItHasRestored() {
+    Calls next = start(2, HOUR_MICROS);
+    next.create("one");
+    assertThat(next.ok("RestoreRegion", "{}").body())
+        .contains("\"problems\":[\"table one is not restored: exists");
+
+    next.delete("one");
+    next.ok("RestoreRegion", "{}");
+    assertThat(next.ok("RestoreRegion", "{}").body()).contains("exists").doesNotContain("problems");
+  }
+
   @Test
   void theRestoredClusterKeepsItsTablesAndBackups() throws IOException {
     Calls next = start(2, HOUR_MICROS);

@@ -92,7 +92,7 @@ class BackupScheduleTest {
     calls.region.clockError(0);
     calls.ok(
         "PutBackupSchedule",
-        "{'Name':'often','Prefix':'ord','Cron':'rate(1 minute)','KeepSeconds':1}");
+        "{'Name':'often','Prefix':'ord','Cron':'rate(1 minute)','KeepSeconds':1,'Confirmed':true}");
     calls.sleep(59 * SECOND);
     // The second backup has the latest time, but the third is the newest.
     awaitBackups(calls, "often-3", "often-2");

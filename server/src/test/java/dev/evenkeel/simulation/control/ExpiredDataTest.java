@@ -1,5 +1,16 @@
 package dev.evenkeel.simulation.control;
 
+import java.util.SplittableRandom;
+import java.util.HashMap;
+import java.util.Map;
+import dev.evenkeel.simulation.scrub.ScrubbedRegion;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.BackupSchedule;
+import dev.evenkeel.cluster.catalogue.ScheduleStore;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,7 +97,7 @@ class ExpiredDataTest {
   private ClientResponse schedule(String cron, long keepSeconds) {
     return calls.ok(
         "PutBackupSchedule",
-        "{'Name':'daily','Tables':['orders'],'Cron':'%s','KeepSeconds':%d}"
+        "{'Name':'daily','Tables':['orders'],'Cron':'%s','KeepSeconds':%d,'Confirmed':true}"
             .formatted(cron, keepSeconds));
   }
 
@@ -140,32 +151,57 @@ class ExpiredDataTest {
   @Test
   void aMistypedRetentionIsShownAndCanBeCorrected() {
     takeThreeBackups();
-    ClientResponse changed = schedule("rate(1 day)", 60);
+    ClientResponse changed = schedule("rate(1 day)", 59);
     assertThat(Calls.members(changed, "name")).containsExactly("daily", "daily-2", "daily-1");
-    assertThat(changed.body())
-        .contains("the retention of 1 minute is shorter than the 1 day between two runs");
+    
     assertThat(ExpiredData.ids(expired.list(), "backup daily")).hasSize(2);
     calls.sleep(WAIT - 10 * SECOND);
     assertThat(schedule("rate(1 day)", Duration.ofDays(31).toSeconds()).body())
-        .contains("\"warnings\":[]", "\"expired\":[]");
+        .contains( "\"expired\":[]");
     calls.sleep(2 * WAIT);
     assertThat(backups(calls)).containsExactly("daily-1", "daily-2", "daily-3");
     assertThat(ExpiredData.ids(expired.list(), "backup daily")).isEmpty();
   }
 
   @Test
-  void anExpressionWithoutAQuestionMarkGetsAWarningAndItsNextRuns() {
-    ClientResponse monthly = schedule("0 0 3 * * *", Duration.ofDays(366).toSeconds());
-    assertThat(monthly.body()).contains("the expression has no '?'");
-    assertThat(Responses.elements(monthly.json().get("nextRuns")))
-        .hasSize(3)
-        .allMatch(run -> Responses.text(run).endsWith("-03T00:00:00Z"));
+  void aChangeThatExpiresBackupsNeedsAConfirmation() {
+    takeThreeBackups();
+
+    ClientResponse changed =
+        calls.once(
+            "PutBackupSchedule",
+            "{'Name':'daily','Tables':['orders'],'Cron':'rate(1 day)','KeepSeconds':59}");
+
+    assertThat(changed.body()).contains("makes 2 backups expire, up to daily-2", "--yes");
+    calls.sleep(2 * WAIT);
+    assertThat(backups(calls)).containsExactly("daily-1", "daily-2", "daily-3");
+  }
+
+  @Test
+  void anAmbiguousScheduleOfAnEarlierReleaseDeletesNothingAndIsAProblem() throws IOException {
+    takeThreeBackups();
+
+    calls.region.expectFindings();
+    byte[] key = StoredKeys.item(SystemPartition.ID, new AttributeValue.S("backup-schedule/daily"), null);
+    for (ZonedNode node : calls.region.nodes()) {
+      Map<String, AttributeValue> stored =
+          new HashMap<>(BinaryItem.parse(Objects.requireNonNull(node.machine().store().get(key))).toMap());
+      stored.put("keep", AttributeValue.N.of(360));
+      ScrubbedRegion.set(node, key, BinaryItem.of(stored).bytes());
+    }
+    calls.stopRegion();
+    calls.startRegion();
+
+    calls.sleep(2 * WAIT);
+    assertThat(backups(calls)).containsExactly("daily-1", "daily-2", "daily-3");
+    assertThat(calls.ok("ListAlarms", "{}").body()).contains("schedule daily is ambiguous");
+    assertThat(new Administration(calls, new SplittableRandom(1)).status()).contains("backup schedule daily", "--keep 6mo");
   }
 
   @Test
   void theWaitCountsRunningTimeAcrossRestarts() {
     takeThreeBackups();
-    schedule("rate(1 day)", 60);
+    schedule("rate(1 day)", 59);
     calls.sleep(WAIT * 2 / 3);
     calls.stopRegion();
     calls.sleep(10 * WAIT);
@@ -255,7 +291,7 @@ class ExpiredDataTest {
     takeThreeBackups();
     schedule("rate(1 day)", Duration.ofHours(36).toSeconds());
     String code = Calls.member(expired.list(), "code");
-    schedule("rate(1 day)", 60);
+    schedule("rate(1 day)", 59);
     ClientResponse list = expired.list();
     assertThat(
             calls
@@ -288,7 +324,7 @@ class ExpiredDataTest {
   @Test
   void olderBackupsStayWhileTheOnlyOtherIsDamaged() {
     takeThreeBackups();
-    schedule("rate(1 day)", 60);
+    schedule("rate(1 day)", 59);
     ClientResponse list = expired.list();
     archive.flip(archive.names("backups/").getLast());
     expired.prune(list);

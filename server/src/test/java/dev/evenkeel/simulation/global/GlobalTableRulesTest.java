@@ -234,6 +234,9 @@ class GlobalTableRulesTest extends ThreeRegions {
         .contains("\"key\":{}")
         .doesNotContain("altered", "revived");
     east.calls.until("ListAlarms", "{}", response -> response.body().contains("ReplicaDamage"));
+    Map<String, String> damaged = west.items();
+    assertThat(west.calls.ok("RepairReplicas", Site.NAMED).integer("damaged")).isEqualTo(3);
+    assertThat(west.items()).as("counting changes nothing").isEqualTo(damaged);
     assertThat(east.items())
         .as("damage does not spread")
         .containsOnlyKeys("old", "altered", "removed")

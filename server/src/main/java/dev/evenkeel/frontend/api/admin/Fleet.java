@@ -63,5 +63,10 @@ public interface Fleet {
   ///
   /// @param job the number of the job that performs it, or 0 if it is already complete
   /// @param message a human-readable description
-  record Plan(long job, String message) {}
+  /// @param problems the parts of the request that are not carried out, or may be incomplete
+  record Plan(long job, String message, List<String> problems) {
+    public Plan(long job, String message) {
+      this(job, message, List.of());
+    }
+  }
 }

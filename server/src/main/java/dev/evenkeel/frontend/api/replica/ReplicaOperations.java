@@ -37,7 +37,9 @@ public record ReplicaOperations(GlobalTables tables) {
 
   private static final Structure.Builder REPAIR = Structure.of("RepairReplicasInput");
   private static final Member<String> REPAIRED = REPAIR.required("TableName", NAME);
-  private static final Member<String> FROM = REPAIR.required("From", NAME);
+  /// Without it, the operation only counts. An earlier release rejects such a request, whereas it
+  /// would ignore a member for a dry run.
+  private static final Member<String> FROM = REPAIR.optional("From", NAME);
   private static final Member<String> NEXT_TOKEN =
       REPAIR.optional("NextToken", Shape.string(0, 16_384));
   private static final Structure REPAIR_INPUT = REPAIR.build();
@@ -114,16 +116,18 @@ public record ReplicaOperations(GlobalTables tables) {
   private JsonOut repair(Members request) {
     Table table = table(request.need(REPAIRED));
     GlobalTable global = Objects.requireNonNull(table.global());
-    GlobalDefinition.@Nullable Replica source = global.definition().find(request.need(FROM));
-    if (source == null) {
+    @Nullable String region = request.get(FROM);
+    GlobalDefinition.@Nullable Replica source =
+        region == null ? null : global.definition().find(region);
+    if (region != null && source == null) {
       throw ApiException.validation(
-          "Table " + table.name() + " has no replica in " + request.need(FROM));
+          "Table " + table.name() + " has no replica in " + region);
     }
     Bytes from = position(request.get(NEXT_TOKEN, ""));
     ReplicaRepair.Result result =
         PeerClient.orFail("of a replica", () -> tables.repair(table, global, source, from));
     return JsonOut.start()
-        .number("rewritten", result.rewritten())
+        .number(source == null ? "damaged" : "rewritten", result.damaged())
         .string("nextToken", HexFormat.of().formatHex(result.next().array()));
   }
 

@@ -112,12 +112,12 @@ public final class ArchiveCommand {
   @Command(
       name = "verify",
       description = "Read every object that a restore may need, and report any damage.",
-      footer = {"", "The exit status is 1 if there is a finding. " + CONTINUES})
+      footer = {"", "The exit status is 1 if there is a finding, or a node cannot archive. " + CONTINUES})
   private static final class Verify extends ClientCommand {
     @Option(
         names = "--strict",
         description =
-            "Also exit with status 1, without waiting, if there is a warning, such as a node that cannot archive.")
+            "Do not wait for the audit if the archive has a problem, such as an outage.")
     private boolean strict;
 
     Verify(CommandContext context) {
@@ -142,9 +142,9 @@ public final class ArchiveCommand {
               + (findings.isEmpty() ? ": no new damage" : ": the archive is damaged or has gaps"));
       if (findings.isEmpty() && result.hasWarnings) {
         print(
-            "WARNING: the archive needs attention, and may be missing recent writes; see 'evenkeel status'");
+            "the archive needs attention, and may be missing recent writes; see 'evenkeel status'");
       }
-      return findings.isEmpty() && !(strict && result.hasWarnings)
+      return findings.isEmpty() && !result.hasWarnings
           ? ExitCodes.OK
           : ExitCodes.FAILURE;
     }

@@ -72,14 +72,8 @@ public final class BackupCommand {
           (more > 0 ? "and " + more + " older ones\n" : "")
               + "These backups are deleted after a day, unless you lengthen --keep or they are kept with 'evenkeel archive keep ID'.");
     }
-    response.texts("warnings").forEach(warning -> warn(warning, command));
+    
     return status;
-  }
-
-  private static void warn(String warning, ClientCommand command) {
-    command.context().out().flush();
-    command.context().err().println("evenkeel: warning: " + warning);
-    command.context().err().flush();
   }
 
   private static List<String> row(Fields schedule) throws ClientException {
@@ -144,6 +138,9 @@ public final class BackupCommand {
             "How long to keep each backup: a number with s, m (minutes), h, d, w, mo or y. A table's newest good backup never expires.")
     private String keep = "";
 
+    @Option(names = "--yes", description = "Confirm a change that makes existing backups expire.")
+    private boolean isConfirmed;
+
     Put(CommandContext context) {
       super(context);
     }
@@ -170,15 +167,10 @@ public final class BackupCommand {
       if (prefix != null) {
         request.addAll(List.of("Prefix", prefix));
       }
-      int status =
-          showChange(ClusterClient.of(client).read("PutBackupSchedule", request.toArray()), this);
-      // Other backup tools read this unit as months.
-      if (keep.strip().matches("[0-9]+ ?M|([1-9]|1[0-9]|2[0-4]) ?m")) {
-        warn(
-            "--keep " + keep + " means minutes; for months, pass --keep " + seconds / 60 + "mo",
-            this);
+      if (isConfirmed) {
+        request.addAll(List.of("Confirmed", true));
       }
-      return status;
+      return showChange(ClusterClient.of(client).read("PutBackupSchedule", request.toArray()), this);
     }
   }
 

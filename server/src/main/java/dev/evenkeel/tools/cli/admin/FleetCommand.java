@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.admin;
 
+import java.util.List;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
@@ -57,6 +58,8 @@ public abstract class FleetCommand extends ClientCommand {
     if (job > 0 && waits()) {
       new JobWatch(ClusterClient.of(client), context(), job).await();
     }
-    return ExitCodes.OK;
+    List<AttributeValue> problems = Responses.elements(response.get("problems"));
+    problems.forEach(each -> context().err().println("evenkeel: " + Responses.text(each)));
+    return problems.isEmpty() ? ExitCodes.OK : ExitCodes.FAILURE;
   }
 }

@@ -34,9 +34,8 @@ import picocli.CommandLine.Option;
       "If the output is not a terminal, it is JSON unless you pass --text:",
       "  watch evenkeel status --text",
       "",
-      "With --wait, the exit status is 0 only if the cluster is healthy.",
-      "In JSON, that state is 'sound'.",
-      "That state does not cover the archive or backups, but --strict does.",
+      "The exit status is 1 if the cluster is not healthy, or has any problem.",
+      "--wait waits only for the replicas (in JSON, the state 'sound'), and then exits with status 0.",
     })
 public final class StatusCommand implements Callable<Integer> {
 
@@ -69,7 +68,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(
       names = "--strict",
       description =
-          "Exit with status 1 if the cluster has any problem, a disaster could lose whole tables, or a scheduled table has no good backup. With --wait, wait for these too.")
+          "Also exit with status 1 if a disaster could lose whole tables, or a scheduled table has no good backup. With --wait, wait until neither these nor any other problem remains.")
   private boolean strict;
 
   public StatusCommand(CommandContext context) {
@@ -85,14 +84,15 @@ public final class StatusCommand implements Callable<Integer> {
     try {
       String status = waits ? awaitHealthy(node) : node.get("/status", TIMEOUT);
       show(status);
-      Optional<String> objection = objection(parse(status));
+      StatusReport report = parse(status);
+      Optional<String> objection = objection(report);
       if (objection.isPresent()) {
         throw CommandException.failure("--strict: " + objection.get());
       }
+      return waits || firstProblem(report).isEmpty() ? ExitCodes.OK : ExitCodes.FAILURE;
     } catch (ClientException e) {
       throw CommandException.failure(e.reason());
     }
-    return ExitCodes.OK;
   }
 
   private void show(String status) throws CommandException {

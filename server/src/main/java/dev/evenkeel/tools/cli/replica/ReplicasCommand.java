@@ -261,7 +261,11 @@ public final class ReplicasCommand extends ReplicaCommand {
       name = "repair",
       description =
           "Overwrite the damaged items with one region's copy, and verify the table again.",
-      footer = {"", "An item that the region does not have is deleted everywhere."})
+      footer = {
+        "",
+        "An item that the region does not have is deleted everywhere.",
+        "Without --yes, it only counts the items, and exits with status 1 if there are any."
+      })
   private static final class Repair extends TableCommand {
     @Option(
         names = "--from",
@@ -270,6 +274,9 @@ public final class ReplicasCommand extends ReplicaCommand {
         description = "The region whose copy is right.")
     private String from = "";
 
+    @Option(names = "--yes", description = "Overwrite or delete the items.")
+    private boolean isConfirmed;
+
     Repair(CommandContext context) {
       super(context);
     }
@@ -277,18 +284,40 @@ public final class ReplicasCommand extends ReplicaCommand {
     @Override
     protected int run(DynamoClient client)
         throws ClientException, CommandException, InterruptedException {
+      long count = eachPage(client);
+      String items = count + (count == 1 ? " item" : " items");
+      if (isConfirmed) {
+        print("rewrote " + items + " from " + from);
+        return report(verify(client));
+      }
+      if (count == 0) {
+        print("no item of " + table() + " is damaged");
+        return ExitCodes.OK;
+      }
+      throw CommandException.failure(
+          "the repair would overwrite or delete "
+              + items
+              + " in all regions other than "
+              + from
+              + "; 'evenkeel replicas "
+              + table()
+              + "' names some. Nothing was changed: to repair them, pass --yes");
+    }
+
+    /// Returns the number of damaged items.
+    private long eachPage(DynamoClient client) throws ClientException, InterruptedException {
       long count = 0;
       String token = "";
       do {
         Fields response =
-            callTyped(
-                client, "RepairReplicas", "TableName", table(), "From", from, "NextToken", token);
-        count += response.number("rewritten");
-        // Release 0.3.0 repairs everything in one call.
-        token = response.has("nextToken") ? response.text("nextToken") : "";
+            isConfirmed
+                ? callTyped(
+                    client, "RepairReplicas", "TableName", table(), "From", from, "NextToken", token)
+                : callTyped(client, "RepairReplicas", "TableName", table(), "NextToken", token);
+        count += response.number(isConfirmed ? "rewritten" : "damaged");
+        token = response.text("nextToken");
       } while (!token.isEmpty());
-      print("rewrote " + count + (count == 1 ? " item" : " items") + " from " + from);
-      return report(verify(client));
+      return count;
     }
   }
 }

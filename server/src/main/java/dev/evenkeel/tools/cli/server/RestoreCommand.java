@@ -123,7 +123,9 @@ public final class RestoreCommand {
       name = "tables",
       description =
           "Restore tables into a running cluster that was started with the lost cluster's --archive.",
-      footer = FOOTER)
+      footer =
+          FOOTER
+              + "%nThe exit status is 1 if a table is not restored, or the archive has a problem.")
   private static final class Tables extends FleetCommand {
     private static final int MASTER_BYTES_MAX = 1_024;
 

@@ -57,9 +57,9 @@ class ArchiveCommandTest {
   }
 
   @Test
-  void nodeThatCannotArchiveFailsOnlyAStrictVerification() throws IOException {
-    assertThat(verify(List.of(FAILING))).isZero();
-    assertThat(output.toString(UTF_8)).contains("cannot archive (node 2)", "WARNING");
+  void nodeThatCannotArchiveFailsTheVerification() throws IOException {
+    assertThat(verify(List.of(FAILING))).isEqualTo(1);
+    assertThat(output.toString(UTF_8)).contains("cannot archive (node 2)", "needs attention");
     assertThat(verify(List.of(FAILING), "--strict")).isEqualTo(1);
   }
 

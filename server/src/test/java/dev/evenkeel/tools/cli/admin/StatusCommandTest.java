@@ -32,11 +32,6 @@ class StatusCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-  /// Runs the command against a node that returns this status, and expects success.
-  private void runSuccessfully(String status) throws IOException {
-    assertThat(run(List.of(status))).isZero();
-  }
-
   /// Runs the command against a node that returns these bodies in order, and then repeats the last.
   private int run(List<String> statuses, String... options) throws IOException {
     Queue<String> remaining = new ConcurrentLinkedQueue<>(statuses);
@@ -69,7 +64,7 @@ class StatusCommandTest {
   @Test
   void printsJsonToStdoutAndProblemsToStderr() throws Exception {
     String status = status(ARCHIVE + ",'state':'failing','problems':['2 is away','3 too']");
-    runSuccessfully(status);
+    assertThat(run(List.of(status))).isEqualTo(1);
     assertThat(out.toString(UTF_8)).isEqualTo(status);
     assertThat(err.toString(UTF_8).lines())
         .containsExactly("evenkeel: 2 is away", "evenkeel: 3 too");
@@ -77,7 +72,8 @@ class StatusCommandTest {
 
   @Test
   void problemsAreDecodedWhereverTheyAppear() throws Exception {
-    runSuccessfully(status(ARCHIVE + ",'problems':['cannot read \\'a\\''],'state':'failing'"));
+    String status = status(ARCHIVE + ",'problems':['cannot read \\'a\\''],'state':'failing'");
+    assertThat(run(List.of(status))).isEqualTo(1);
     assertThat(err.toString(UTF_8).lines()).containsExactly("evenkeel: cannot read \"a\"");
   }
 
@@ -117,11 +113,11 @@ class StatusCommandTest {
           'problems':['a clock is wrong'] | available, but needs attention | a clock is wrong | 1
           'encryption':{'archiveKey':'','volumesDeclared':false,'warning':'no key'} | available, but its encryption | no key | 0
           """)
-  void warningsChangeTheVerdictButOnlyTheExitStatusOfStrict(
+  void problemsFailTheCommandAndOtherWarningsFailOnlyStrict(
       String members, String verdict, String line, int strictStatus) throws Exception {
     List<String> status = List.of(status(ARCHIVE + ",'region':'r'," + members));
 
-    assertThat(run(status, "--text")).isZero();
+    assertThat(run(status, "--text")).isEqualTo(members.contains("'problems'") ? 1 : 0);
     assertThat(out.toString(UTF_8)).startsWith("region r is " + verdict).contains(line);
     assertThat(run(status, "--wait")).isZero();
     assertThat(run(status, "--strict")).isEqualTo(strictStatus);
@@ -152,7 +148,7 @@ class StatusCommandTest {
 
   @Test
   void healthyClusterPrintsNothingToStderr() throws Exception {
-    runSuccessfully(status(ARCHIVE));
+    assertThat(run(List.of(status(ARCHIVE)))).isZero();
     assertThat(err.size()).isZero();
   }
 }

@@ -1,0 +1,42 @@
+package dev.evenkeel.simulation.archive;
+
+import java.time.Duration;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.Silence;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(Silence.class)
+@Tag("slow")
+@Tag("long")
+class LongClockErrorTest {
+  @Test
+  void anUnrecordedCorrectionIsFoundAfterAnyAmountOfLog() throws IOException {
+    RecoverableRegion region = new RecoverableRegion(8, Duration.ofSeconds(5));
+    Calls calls = region.calls;
+    long start = region.quietTime();
+    calls.region.clockError(60_000_000);
+    calls.sleep(3 * SECOND);
+    String put = "{'TableName':'tab','Item':{'p':{'S':'large'},'v':{'S':'%s'}}}";
+    for (int i = 0; i < 200; i++) {
+      calls.ok("PutItem", put.formatted(Integer.toString(i % 10).repeat(390_000)));
+    }
+    calls.sleep(11 * SECOND);
+    // The batch with the one frozen commit also has an ordinary one, so its header shows nothing.
+    calls.ok("PutItem", put.formatted("before"));
+    calls.region.clockError(0);
+    calls.sleep(SECOND);
+    calls.ok("PutItem", put.formatted("after"));
+    calls.sleep(90 * SECOND);
+    calls.stopRegion();
+    region.archive.objects.delete(region.archive.names("/gaps/7fff"));
+
+    assertThat(region.replace().once("RestoreRegion", "{'At':%d}".formatted(start + 20)).body())
+        .contains("a clock was set back");
+  }
+}
