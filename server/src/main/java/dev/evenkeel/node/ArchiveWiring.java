@@ -1,5 +1,8 @@
 package dev.evenkeel.node;
 
+import java.time.Duration;
+import dev.evenkeel.cluster.catalogue.CatalogueWatch;
+import dev.evenkeel.service.transaction.LiveOutcomes;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -348,7 +351,14 @@ final class ArchiveWiring {
         region.peers().time(),
         retention,
         windows::of,
-        () -> version.allowsNow(Feature.LOG_CUTS) ? latest : null);
+        () -> version.allowsNow(Feature.LOG_CUTS) ? latest : null,
+ table -> version.allowsNow(Feature.WHOLE_BACKUPS) ? states.leaderMicros(table) : 0,
+ this::catalogueLag);
+  }
+
+  /// Only the three nodes with a replica of the catalogue are notified of its changes.
+  private Duration catalogueLag() {
+    return region.zones().zones().size() > 3 ? CatalogueWatch.POLL_INTERVAL : Duration.ZERO;
   }
 
   Bucket.Resolver buckets() {
@@ -392,7 +402,8 @@ final class ArchiveWiring {
       Lifecycle lifecycle,
       Telemetry telemetry,
       Autoadmin autoadmin,
-      TransferStore transfers,
+ RequestRouter router,
+ TransferStore transfers,
       Consumer<ArchiveContext> startTransfers,
       ScheduleRunner schedules,
       Supplier<String> keyProblem,
@@ -423,7 +434,8 @@ final class ArchiveWiring {
     archiver.start(runner);
     references = new ReferenceReplicas(context, archiver);
     HeldSnapshots held = lifecycle.add(new HeldSnapshots());
-    runner.start(new BackupPositioner(context, held).task());
+    LiveOutcomes outcomes = new LiveOutcomes(environment, router, region.catalogue()::ledger);
+    runner.start(new BackupPositioner(context, held, outcomes).task());
     runner.start(new BackupWriter(context, held, references).task());
     lifecycle.add(new Preloader(context)).start();
     runner.start(new RestoreCoordinator(context, autoadmin.partitions()::preload).task());

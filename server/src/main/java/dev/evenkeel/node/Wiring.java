@@ -705,8 +705,8 @@ final class Wiring {
                     lifecycle,
                     options.telemetry(),
                     autoadmin,
-                    transfers.store(),
-                    transfers.worker(runner, buckets(), router, admission),
+ router,
+ transfers.store(), transfers.worker(runner, buckets(), router, admission),
                     schedules,
                     options.encryption()::problem,
                     point);
@@ -737,8 +737,8 @@ final class Wiring {
               catalogue,
               startupState.version(),
               scrubs,
-              propagator,
-              archived(ArchiveWiring::references));
+ autoadmin.backups(),
+ propagator, archived(ArchiveWiring::references));
       Scrub.start(
           context,
           options.repairs(),

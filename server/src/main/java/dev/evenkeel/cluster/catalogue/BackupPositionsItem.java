@@ -20,13 +20,14 @@ import java.util.stream.Stream;
 
 /// Encodes [BackupPositions] as an item of the system table.
 ///
-/// Attributes: `awaited`, `positions` [[group, table, from, to, slot, commit time, bytes, entry,
-/// [node…]]…], `losses` [[group, node]…]. Both lists may have pages.
+/// Attributes: `awaited`, `cut`?, `positions` [[group, table, from, to, slot, commit time, bytes, entry,
+/// [node…], transaction ID…]…], `losses` [[group, node]…]. Both lists may have pages.
 final class BackupPositionsItem implements PagedCodec<BackupPositions> {
   static final BackupPositionsItem CODEC = new BackupPositionsItem();
 
   private static final String POSITIONS = "positions";
   private static final String LOSSES = "losses";
+  private static final String CUT = "cut";
 
   private BackupPositionsItem() {}
 
@@ -40,6 +41,9 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
   @Override
   public ItemFields encode(BackupPositions value, ToIntFunction<String> paged) {
     ItemFields item = new ItemFields().put("awaited", value.isAwaited());
+    if (value.cutMicros() > 0) {
+      item.put(CUT, value.cutMicros());
+    }
     for (Prefix<?> list : prefixes(value)) {
       item.put(
           list.name(), new L(list.encode(paged.applyAsInt(list.name()), list.elements().size())));
@@ -49,9 +53,8 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
 
   private static AttributeValue encodePosition(Position position) {
     Partition partition = position.partition();
-    return tuple(
-        N.of(partition.group()),
-        N.of(partition.table()),
+    Stream<AttributeValue> fixed = Stream.of(
+ N.of(partition.group()), N.of(partition.table()),
         new B(partition.from()),
         new B(partition.to()),
         N.of(position.slot()),
@@ -59,12 +62,14 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
         N.of(position.bytes()),
         N.of(position.entry()),
         new L(position.holders().stream().<AttributeValue>map(N::of).toList()));
+ return new L(Stream.concat(fixed, position.committed().stream().map(AttributeValue.S::new)).toList());
   }
 
   @Override
   public BackupPositions decode(ItemFields item, Pages pages) {
     return new BackupPositions(
         item.bool("awaited"),
+ item.has(CUT) ? item.number(CUT) : 0,
         list(item, pages, POSITIONS, BackupPositionsItem::decodePosition),
         list(item, pages, LOSSES, loss -> new Loss(asNumber(loss.get(0)), asNumber(loss.get(1)))));
   }
@@ -87,6 +92,7 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
         asNumber(fields.get(5)),
         asNumber(fields.get(6)),
         asNumber(fields.get(7)),
-        asList(fields.get(8)).stream().map(ItemFields::asNumber).toList());
+        asList(fields.get(8)).stream().map(ItemFields::asNumber).toList(),
+ fields.stream().skip(9).map(ItemFields::asText).toList());
   }
 }

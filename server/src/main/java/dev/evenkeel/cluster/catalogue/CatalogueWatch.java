@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 /// Refreshes the catalogue's view when another node has changed the catalogue.
 public final class CatalogueWatch {
   /// A process without a replica of the system partition refreshes at this interval.
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  public static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final ToLongFunction<Runnable> applied;
   private final Catalogue catalogue;

@@ -212,7 +212,9 @@ public record RestoreFromSource(
   private static String damage(ForeignRegion source, Backup backup) throws IOException {
     try {
       source.requireComplete(backup);
-      return backup.isDamaged() ? ": DAMAGED in its cluster's last audit" : "";
+      return backup.isSuspect()
+          ? ": DAMAGED, because " + backup.problem()
+          : backup.isDamaged() ? ": DAMAGED in its cluster's last audit" : "";
     } catch (DamagedObjectException e) {
       return ": DAMAGED, because " + e.getMessage();
     }
@@ -270,9 +272,15 @@ public record RestoreFromSource(
       source.requireComplete(backup);
       // Several backups can have the same name.
       boolean isUnique = wanted.equals(backup.id()) || wanted.equals(backup.arn());
-      restores.add(
-          new Restore(
-              id -> backup.borrowed(timeline, id, time.wallMillis()),
+      if (backup.isSuspect() && !isUnique) {
+        throw new IOException(
+            describe(backup)
+                + " is damaged: "
+                + backup.problem()
+                + "; choose another, or restore it anyway with --backup "
+                + backup.id());
+      }
+      restores.add( new Restore( id -> backup.borrowed(timeline, id, time.wallMillis()),
               backup.arn(),
               time.wallMillis(),
               "from " + describe(backup) + (isUnique ? "" : ", the latest " + recency)));

@@ -26,6 +26,9 @@ public record Backup(
     List<Part> parts,
     String problem) {
 
+  /// The start of a stored problem, which must never change.
+  private static final String WRONG_REPLICA = "scrub found a wrong replica of partition ";
+
   /// What initiated the backup. `name()` is the value used in the API.
   public enum Type {
     USER,
@@ -87,7 +90,23 @@ public record Backup(
   /// @param prefix the common name prefix of the objects
   /// @param chunks the number of objects
   /// @param bytes the uncompressed size of the items
-  public record Part(Partition partition, String prefix, int chunks, long items, long bytes) {}
+  public record Part(Partition partition, String prefix, int chunks, long items, long bytes) {
+    /// Returns the last segment of a prefix.
+    ///
+    /// @param node the number of the node whose replica has the items, or 0
+    /// @param nonce distinguishes an attempt from those of crashed nodes
+    public static String name(Partition partition, int node, int nonce) {
+      return partition.group()
+          + "-"
+          + Long.toHexString((long) node << Integer.SIZE | Integer.toUnsignedLong(nonce));
+    }
+
+    /// Returns the number of the node whose replica had the items, or 0 if that is unknown.
+    public int node() {
+      String last = prefix.substring(prefix.lastIndexOf('-') + 1);
+      return last.matches("[0-9a-f]{9,15}") ? (int) (Long.parseLong(last, 16) >>> Integer.SIZE) : 0;
+    }
+  }
 
   public Backup {
     parts = List.copyOf(parts);
@@ -243,16 +262,28 @@ public record Backup(
     return state == State.CREATING && !problem.isEmpty();
   }
 
-  /// Whether an audit has found one of the backup's objects missing or corrupt.
+  /// Whether an audit has found one of the backup's objects missing or corrupt, or the backup
+  /// [#isSuspect].
   public boolean isDamaged() {
     return state == State.AVAILABLE && !problem.isEmpty();
   }
 
-  /// Records an audit's result, provided the backup is still available.
+  /// Whether the backup may have the items of a wrong replica. Its objects can be intact.
+  public boolean isSuspect() {
+    return isDamaged() && problem.startsWith(WRONG_REPLICA);
+  }
+
+  /// Marks an available backup as suspect, and fails one that is in progress.
+  public Backup withWrongReplica(long group) {
+    String reason = WRONG_REPLICA + group + ", from which the backup may have been taken";
+    return state == State.AVAILABLE ? withDamage(reason) : isFinal() ? this : failed(reason);
+  }
+
+  /// Records an audit's result, provided the backup is still available and not suspect.
   ///
   /// @param damage empty if the backup is intact
   public Backup withDamage(String damage) {
-    return state == State.AVAILABLE
+    return state == State.AVAILABLE && !isSuspect()
         ? new Backup(id, name, table, createdMillis, type, moment, state, parts, damage)
         : this;
   }

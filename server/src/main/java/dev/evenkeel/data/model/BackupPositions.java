@@ -9,9 +9,15 @@ import java.util.stream.Stream;
 ///
 /// @param isAwaited whether CreateBackup waits for the positions, which it does not in releases
 ///   before 0.4.0
-public record BackupPositions(boolean isAwaited, List<Position> positions, List<Loss> losses) {
-  public static final BackupPositions AWAITED = new BackupPositions(true, List.of(), List.of());
-  public static final BackupPositions NONE = new BackupPositions(false, List.of(), List.of());
+/// @param cutMicros the commit time at which all positions are, so that they hold whole
+///   transactions; 0 before cluster version 7
+public record BackupPositions(
+    boolean isAwaited, long cutMicros, List<Position> positions, List<Loss> losses) {
+  
+  public static final BackupPositions NONE = new BackupPositions(false, 0, List.of(), List.of());
+
+  /// Why a backup fails whose cut has reached a partition's leader too late.
+  public static final String MISSED_CUT = "a partition's state at the time of the backup was not captured";
 
   /// CreateBackup fails if no further position is fixed for this long.
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -20,15 +26,17 @@ public record BackupPositions(boolean isAwaited, List<Position> positions, List<
   ///
   /// @param commitMicros identifies the last command, because commit times rise with every command
   /// @param bytes the size of the items
-  /// @param entry the ID of the digest entry in the slot, if there is one
+  /// @param entry the ID of the replicas' snapshots
   /// @param holders the nodes that take a snapshot at the slot, in the order in which they write it
+  /// @param committed the IDs of the transactions whose locked writes belong to the backup
   public record Position(
       Partition partition,
       long slot,
       long commitMicros,
       long bytes,
       long entry,
-      List<Long> holders) {
+      List<Long> holders,
+ List<String> committed) {
     public Loss lostBy(long node) {
       return new Loss(partition.group(), node);
     }
@@ -36,6 +44,10 @@ public record BackupPositions(boolean isAwaited, List<Position> positions, List<
 
   /// A holder's report that it does not have its snapshot.
   public record Loss(long group, long node) {}
+
+  public static BackupPositions awaited(long cutMicros) {
+    return new BackupPositions(true, cutMicros, List.of(), List.of());
+  }
 
   /// Returns the partitions whose items in the backup can no longer change. Nodes of earlier
   /// releases save a partition without a position.
@@ -61,11 +73,11 @@ public record BackupPositions(boolean isAwaited, List<Position> positions, List<
         all.add(each);
       }
     }
-    return new BackupPositions(isAwaited, List.copyOf(all), losses);
+    return new BackupPositions(isAwaited, cutMicros, List.copyOf(all), losses);
   }
 
   public BackupPositions withLosses(List<Loss> added) {
     return new BackupPositions(
-        isAwaited, positions, Stream.concat(losses.stream(), added.stream()).distinct().toList());
+        isAwaited, cutMicros, positions, Stream.concat(losses.stream(), added.stream()).distinct().toList());
   }
 }

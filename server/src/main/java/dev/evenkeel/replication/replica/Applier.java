@@ -57,7 +57,9 @@ final class Applier implements ChosenEntry.Observer {
   private final SpeculativeState speculative;
   private final SplitListener splitListener;
 
-  /// Receives the ID of each digest entry, while the store is at that entry's slot.
+  private final TimeCuts cuts;
+
+  /// Receives the ID of each digest entry and each cut, while the store has its state.
   private final LongConsumer digestListener;
 
   /// Entries that are chosen but not yet applied, in slot order.
@@ -129,7 +131,8 @@ final class Applier implements ChosenEntry.Observer {
       SpeculativeState speculative,
       ReplicaState state,
       SplitListener splitListener,
-      LongConsumer digestListener) {
+      TimeCuts cuts,
+ LongConsumer digestListener) {
     this.store = store;
     this.vectors = vectors;
     this.group = state.partition().group();
@@ -138,7 +141,8 @@ final class Applier implements ChosenEntry.Observer {
     this.speculative = speculative;
     this.state = state;
     this.splitListener = splitListener;
-    this.digestListener = digestListener;
+    this.cuts = cuts;
+ this.digestListener = digestListener;
   }
 
   /// Returns the current applied state. Thread-safe.
@@ -407,8 +411,13 @@ final class Applier implements ChosenEntry.Observer {
   /// @throws IOException if the store rejects writes; the caller should retry
   void apply() throws IOException {
     while (!chosen.isEmpty()) {
-      List<Entry> entries = nextBatch();
-      write(entries);
+      List<TimeCuts.Cut> ahead = cuts.ahead(state);
+      List<Entry> entries = nextBatch(ahead);
+      if (ahead.isEmpty()) {
+        write(entries);
+      } else {
+        writeAcross(entries, ahead);
+      }
       for (Entry entry : entries) {
         chosenBytes -= chosen.remove().value().size();
         halves +=
@@ -421,17 +430,46 @@ final class Applier implements ChosenEntry.Observer {
     }
   }
 
+  /// Notifies the listener of the cuts that the batch passes. An empty command counts as part of the
+  /// cut, so that an idle partition still has the state of its snapshot afterwards.
+  private void writeAcross(List<Entry> entries, List<TimeCuts.Cut> ahead) throws IOException {
+    Entry first = entries.getFirst();
+    List<TimeCuts.Cut> passed = ahead.stream().filter(cut -> isAfter(first, cut)).toList();
+    if (passed.isEmpty() || !(first.value() instanceof Value.Command(var bytes))) {
+      write(entries);
+      return;
+    }
+    Command command = command(first.slot(), bytes);
+    if (state.isSplit() || !state.accepts(command)) {
+      write(entries);
+    } else if (command.mutations().isEmpty()) {
+      write(entries);
+      passed.forEach(cut -> digestListener.accept(cut.id()));
+    } else {
+      passed.forEach(cut -> digestListener.accept(cut.id()));
+      write(entries);
+    }
+  }
+
+  private static boolean isAfter(Entry entry, TimeCuts.Cut cut) {
+    return entry.value() instanceof Value.Command(var bytes)
+        && Command.commitMicros(ByteBuffer.wrap(bytes)) > cut.micros();
+  }
+
   /// Returns the entries for the next batch.
-  private List<Entry> nextBatch() {
+  private List<Entry> nextBatch(List<TimeCuts.Cut> ahead) {
     List<Entry> entries = new ArrayList<>(Math.min(chosen.size(), BATCH_ENTRIES_MAX));
     long bytes = 0;
     for (Entry entry : chosen) {
       boolean isFull = entries.size() == BATCH_ENTRIES_MAX || bytes >= BATCH_BYTES_MAX;
-      if (isFull || (ChosenEntry.needsOwnBatch(entry) && !entries.isEmpty())) {
+      boolean isAlone =
+          ChosenEntry.needsOwnBatch(entry)
+              || (!ahead.isEmpty() && ahead.stream().anyMatch(cut -> isAfter(entry, cut)));
+      if (isFull || (isAlone && !entries.isEmpty())) {
         break;
       }
       entries.add(entry);
-      if (ChosenEntry.needsOwnBatch(entry)) {
+      if (isAlone) {
         break;
       }
       bytes += entry.value() instanceof Value.Command(var command) ? command.length : 0;

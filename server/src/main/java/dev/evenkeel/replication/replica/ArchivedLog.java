@@ -138,11 +138,13 @@ public final class ArchivedLog {
   ///
   /// @param parts cursors in key order, which the caller must read and close
   /// @param items a further cursor, over only the items
-  public record Snapshot(ReplicaState state, List<Cursor> parts, Cursor items)
+  /// @param locks a further cursor, over only the locks of transactions
+  public record Snapshot(ReplicaState state, List<Cursor> parts, Cursor items, Cursor locks)
       implements AutoCloseable {
     /// Closes the other cursors and returns that of the items, which the caller must close.
     public Cursor onlyItems() {
       parts.forEach(Cursor::close);
+      locks.close();
       return items;
     }
 
@@ -175,10 +177,13 @@ public final class ArchivedLog {
       for (StoredKeys.Range range : PartitionKeys.everything(replica.partition())) {
         parts.add(node.store().scanOnce(range.from(), range.to()));
       }
+      StoredKeys.Range locked = PartitionKeys.locks(replica.partition());
+      parts.add(node.store().scanOnce(locked.from(), locked.to()));
       StoredKeys.Range range = PartitionKeys.items(replica.partition());
       Cursor items = node.store().scanOnce(range.from(), range.to());
       succeeded = true;
-      return new Snapshot(state, parts, items);
+      Cursor locks = parts.removeLast();
+      return new Snapshot(state, parts, items, locks);
     } finally {
       if (!succeeded) {
         parts.forEach(Cursor::close);

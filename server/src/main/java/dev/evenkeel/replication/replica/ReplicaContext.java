@@ -43,6 +43,7 @@ public record ReplicaContext(
     Duration streamRetention,
     NodeLimits limits,
     DiskReserve reserve,
+    TimeCuts cuts,
     ReplicaHost host) {
 
   /// Callbacks from replicas to the node that hosts them.

@@ -32,7 +32,9 @@ public final class ScrubAccess {
   private volatile boolean isClosed;
 
   /// A replica's data and schema at the slot of a digest entry.
-  public record Snapshot(ArchivedLog.Snapshot contents, PartitionSchema schema)
+  ///
+  /// @param takenAt on the monotonic clock
+  public record Snapshot(ArchivedLog.Snapshot contents, PartitionSchema schema, long takenAt)
       implements AutoCloseable {
     public ReplicaState state() {
       return contents.state();
@@ -49,14 +51,17 @@ public final class ScrubAccess {
     this.node = node;
   }
 
-  /// Called on the serial executor when a digest entry has been applied.
+  /// Called on the serial executor when a digest entry has been applied, or at one of the [TimeCuts].
   void onDigest(long id) {
     if (isClosed) {
       return;
     }
     try {
-      snapshots.put(
-          id, new Snapshot(replica.progress().archived().openSnapshot(), replica.schema()));
+      // A write that the store has rejected passes the same cut again.
+      Optional.ofNullable(
+              snapshots.put(
+                  id, new Snapshot(replica.progress().archived().openSnapshot(), replica.schema(), node.environment().clock().monotonicNanos())))
+          .ifPresent(Snapshot::close);
       node.environment().tasks().after(UNCLAIMED_TIMEOUT, () -> release(id));
     } catch (IOException _) {
       // Without a snapshot, the partition is reported as not compared.
@@ -79,6 +84,10 @@ public final class ScrubAccess {
 
   /// Closes a snapshot unless it has been taken. Does not block.
   private void release(long id) {
+    if (!isClosed && node.cuts().isAwaited(id)) {
+      node.environment().tasks().after(UNCLAIMED_TIMEOUT, () -> release(id));
+      return;
+    }
     replica
         .serial()
         .execute(() -> Optional.ofNullable(snapshots.remove(id)).ifPresent(Snapshot::close));
@@ -94,6 +103,23 @@ public final class ScrubAccess {
   /// Appends a digest entry to the group's log, and waits until this replica has applied it.
   public void proposeDigest(long id) throws IOException {
     propose((_, _) -> Correction.Effect.of(List.of(new Command.Mutation.Digest(id))));
+  }
+
+  /// Sends a [Request.CloseTime] to this replica, which must be the leader.
+  ///
+  /// @return whether the time has passed, and every transaction that held locks then has ended
+  public boolean closeTime(long micros) {
+    CompletableFuture<WriteOutcome> result = new CompletableFuture<>();
+    long deadline = node.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
+    replica
+        .serial()
+        .execute(() ->
+            replica
+                .writes()
+                .change(
+                    new Request.CloseTime(replica.group(), micros),
+                    new Writes.Caller(result::complete, deadline, CallTimer.NONE)));
+    return result.join() instanceof WriteOutcome.Transacted;
   }
 
   /// Proposes a correction and waits for its outcome.

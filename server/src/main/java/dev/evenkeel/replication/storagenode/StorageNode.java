@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import dev.evenkeel.replication.replica.TimeCuts;
 import dev.evenkeel.cluster.admission.GlobalAdmission;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.LivenessMessage;
@@ -201,7 +202,8 @@ public final class StorageNode implements AutoCloseable {
             support,
             setup.messenger.self(),
             setup.log.reserveBytes()),
-        new NodeReplicaHost(this, conditions, changes));
+ new TimeCuts(),
+ new NodeReplicaHost(this, conditions, changes));
   }
 
   private final class LifecycleCallbacks implements ReplicaLifecycle.Callbacks {
@@ -489,6 +491,10 @@ public final class StorageNode implements AutoCloseable {
 
   public ItemStore store() {
     return context.store();
+  }
+
+  public TimeCuts cuts() {
+    return context.cuts();
   }
 
   public DiskReserve reserve() {

@@ -76,7 +76,7 @@ final class AuditRound {
     promises().keySet().stream().filter(isIncluded::test).forEach(tables::add);
     for (Backup backup : context.backups().inState(Backup.State.AVAILABLE)) {
       if (backup.moment() == null
-          && (backup.isDamaged() || isIncluded.test(backup.id().hashCode()))) {
+          && ((backup.isDamaged() && !backup.isSuspect()) || isIncluded.test(backup.id().hashCode()))) {
         backups.add(backup.id());
       }
     }
@@ -346,7 +346,7 @@ final class AuditRound {
         suspectBackups.add(id);
       } else {
         @Nullable Backup marked = context.backups().change(id, now -> now.withDamage(problem));
-        if (marked != null && marked.isDamaged()) {
+        if (marked != null && marked.isDamaged() && !problem.isEmpty()) {
           report(
               "backup "
                   + backup.name()

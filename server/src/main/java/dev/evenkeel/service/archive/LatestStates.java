@@ -41,6 +41,12 @@ public record LatestStates(
     return Backup.Moment.of(records.timeline().id(), catalogue.ledger(), micros).with(cut);
   }
 
+  /// Returns a commit time after those of all acknowledged writes to the table.
+  public long leaderMicros(Table table) {
+    return new LiveCuts(environment, router, table.schema().partitioning(), catalogue.ledger())
+        .leaderTime();
+  }
+
   private long nowMicros() {
     return TimeUnit.MILLISECONDS.toMicros(time.wallMillis());
   }

@@ -70,7 +70,8 @@ final class LiveCuts {
     return at(micros);
   }
 
-  private long leaderTime() {
+  /// Returns a commit time after those of all acknowledged writes.
+  long leaderTime() {
     return Collections.max(close(0).values());
   }
 

@@ -1,5 +1,7 @@
 package dev.evenkeel.service.backup;
 
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
@@ -50,20 +52,25 @@ final class BackupParts {
     this.flushedAt = context.environment().clock().monotonicNanos();
   }
 
-  /// @param items a cursor over the partition's stored items
+  /// @param items a cursor over the items of a partition that was rebuilt from the archive
   void write(Partition partition, Cursor items) throws IOException {
-    write(partition, items, () -> true);
+    write(partition, 0, items, () -> true);
+  }
+
+  /// @param items a cursor over the leader's stored items
+  void write(StorageReplica leader, Partition partition, Cursor items) throws IOException {
+    write(partition, leader.route().leader(), items, () -> true);
   }
 
   /// Writes a partition, but waits while the jobs are paused.
   ///
+  /// @param node the node whose replica has the items, or 0
   /// @param mustContinue whether the cursor must be closed soon
-  void write(Partition partition, Cursor items, BooleanSupplier mustContinue) throws IOException {
+  void write(Partition partition, long node, Cursor items, BooleanSupplier mustContinue)
+      throws IOException {
     String directory =
         RegionArchive.backupDirectory(backup)
-            + partition.group()
-            + "-"
-            + Integer.toHexString(nonce);
+            + Backup.Part.name(partition, NodeIdentity.node(node), nonce);
     try (JobMeters.Meter meter = context.scheduler().meters().open(backup.id())) {
       Progress paced =
           bytes -> {

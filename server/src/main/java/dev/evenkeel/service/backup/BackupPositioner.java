@@ -1,5 +1,7 @@
 package dev.evenkeel.service.backup;
 
+import dev.evenkeel.replication.replica.TimeCuts;
+import dev.evenkeel.service.transaction.LiveOutcomes;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupPositions;
@@ -59,14 +61,16 @@ public final class BackupPositioner {
   private final HeldSnapshots held;
   private final AtomicLong lastEntry;
   private final BackgroundTask task;
+  private final CutPositions cuts;
 
-  public BackupPositioner(ArchiveContext context, HeldSnapshots held) {
+  public BackupPositioner(ArchiveContext context, HeldSnapshots held, LiveOutcomes outcomes) {
     this.context = context;
     this.backups = context.backups();
     this.held = held;
     this.lastEntry =
         new AtomicLong(context.environment().entropy().stream("backup-entries").nextLong());
     this.task = BackgroundTask.onDemand("backup-positioner", this::runOnce);
+    this.cuts = new CutPositions(context, held, outcomes, task::wake);
     backups.onChange(context.catalogue(), task::wake);
   }
 
@@ -79,19 +83,24 @@ public final class BackupPositioner {
     Map<String, BackupPositions> records = backups.positions().all();
     Map<String, Set<Position>> needed = new HashMap<>();
     List<Parallel.Job> jobs = new ArrayList<>();
+    List<TimeCuts.Cut> times = new ArrayList<>();
     for (Backup backup : creating) {
       if (backup.type() == Backup.Type.USER) {
         BackupPositions positions = records.getOrDefault(backup.id(), BackupPositions.NONE);
         needed.put(
             backup.id(),
             new HashSet<>(isTooCostly(backup) ? List.of() : positions.unsaved(backup)));
+        if (positions.cutMicros() > 0) {
+          times.add(CutPositions.cut(backup, positions));
+        }
         jobs.add(() -> collect(backup, positions));
         jobs.add(() -> fix(backup, positions));
         task.wakeAfter(POLL_INTERVAL);
       }
     }
+    context.localNodes().forEach(node -> node.cuts().set(times));
     held.release((id, position) -> !needed.getOrDefault(id, Set.of()).contains(position));
-    runAll(jobs);
+    runAll(context, jobs);
     if (context.isSystemLeader().getAsBoolean()) {
       records.keySet().stream()
           .filter(id -> !needed.containsKey(id) && hasEnded(id))
@@ -116,11 +125,25 @@ public final class BackupPositioner {
   /// Fixes some of the missing positions. Storing them wakes the task for the rest.
   private void fix(Backup backup, BackupPositions positions) throws IOException {
     PartitionSet fixed = positions.fixed(backup);
-    SortedMap<Long, Position> taken = new ConcurrentSkipListMap<>();
-    runAll(
+    List<StorageReplica> leaders =
         BackupWriter.leaders(context, backup).stream()
             .filter(replica -> !fixed.overlaps(replica.partition()))
             .limit(POSITIONS_MAX)
+            .toList();
+    if (positions.cutMicros() > 0) {
+      cuts.fix(backup, positions, leaders);
+    } else {
+      fixSeparately(backup, positions, leaders);
+    }
+  }
+
+  /// Before cluster version 7, each position is at its own digest entry.
+  private void fixSeparately(Backup backup, BackupPositions positions, List<StorageReplica> leaders)
+      throws IOException {
+    SortedMap<Long, Position> taken = new ConcurrentSkipListMap<>();
+    runAll(
+        context,
+        leaders.stream()
             .<Parallel.Job>map(replica ->
                 () -> take(backup, replica).ifPresent(each -> taken.put(replica.group(), each)))
             .toList());
@@ -157,15 +180,11 @@ public final class BackupPositioner {
   /// leader takes a snapshot.
   private Optional<Position> take(Backup backup, StorageReplica leader) throws IOException {
     long entry = lastEntry.incrementAndGet();
-    Set<Long> holders = new LinkedHashSet<>(List.of(leader.route().leader()));
     ArchivedLog.@Nullable Snapshot snapshot =
         propose(leader, entry) ? atEntry(leader, entry) : null;
+    List<Long> holders = snapshot == null ? List.of(leader.route().leader()) : holders(leader);
     if (snapshot == null) {
       snapshot = HeldSnapshots.current(leader);
-    } else {
-      leader.configuration().members().stream()
-          .filter(member -> member.kind() == Member.Kind.STORAGE)
-          .forEach(member -> holders.add(member.node()));
     }
     if (snapshot == null) {
       return Optional.empty();
@@ -178,9 +197,19 @@ public final class BackupPositioner {
             state.newestCommit(),
             state.items().bytes(),
             entry,
-            List.copyOf(holders));
-    held.add(backup.id(), position, snapshot);
+            holders,
+            List.of());
+    held.add(backup.id(), position, holders.getFirst(), snapshot);
     return Optional.of(position);
+  }
+
+  /// Returns the nodes of a group's storage replicas, beginning with the leader.
+  static List<Long> holders(StorageReplica leader) {
+    Set<Long> holders = new LinkedHashSet<>(List.of(leader.route().leader()));
+    leader.configuration().members().stream()
+        .filter(member -> member.kind() == Member.Kind.STORAGE)
+        .forEach(member -> holders.add(member.node()));
+    return List.copyOf(holders);
   }
 
   private boolean propose(StorageReplica leader, long entry) {
@@ -201,7 +230,7 @@ public final class BackupPositioner {
   }
 
   /// Takes over the snapshots of the local holders, and reports those that are lost.
-  private void collect(Backup backup, BackupPositions positions) {
+  private void collect(Backup backup, BackupPositions positions) throws IOException {
     Set<Loss> reported = new HashSet<>(positions.losses());
     List<Loss> losses = new ArrayList<>();
     for (Position position : positions.unsaved(backup)) {
@@ -210,7 +239,7 @@ public final class BackupPositioner {
         if (position.holders().contains(node.self())
             && !reported.contains(loss)
             && !held.has(backup.id(), position)
-            && !tryHold(backup, position, node)
+            && !tryHold(backup, positions, position, node)
             && losses.size() < LOSSES_MAX) {
           losses.add(loss);
         }
@@ -222,7 +251,7 @@ public final class BackupPositioner {
   }
 
   /// Returns false if the node has no snapshot at the position, and never will.
-  private boolean tryHold(Backup backup, Position position, StorageNode node) {
+  private boolean tryHold(Backup backup, BackupPositions positions, Position position, StorageNode node) throws IOException {
     @Nullable StorageReplica replica = node.replica(position.partition().group());
     if (replica == null || replica.hasFailed()) {
       return false;
@@ -230,13 +259,16 @@ public final class BackupPositioner {
     ReplicaState before = replica.state();
     ArchivedLog.@Nullable Snapshot snapshot = atEntry(replica, position.entry());
     if (snapshot == null) {
-      return before.hasItems() && before.appliedSlot() < position.slot();
+      return before.hasItems()
+          && (positions.cutMicros() > 0
+              ? before.newestCommit() <= positions.cutMicros()
+              : before.appliedSlot() < position.slot());
     }
-    held.add(backup.id(), position, snapshot);
+    held.add(backup.id(), position, node.self(), snapshot);
     return true;
   }
 
-  private void runAll(List<Parallel.Job> jobs) throws IOException {
+  static void runAll(ArchiveContext context, List<Parallel.Job> jobs) throws IOException {
     Parallel.run(
         context.environment().tasks(),
         context.telemetry().bugs(),

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.backup;
 
+import dev.evenkeel.replication.partition.OrphanedLocks;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
@@ -215,10 +216,24 @@ public final class BackupWriter {
     for (StorageReplica leader : leaders(context, backup)) {
       ArchivedLog.@Nullable Snapshot snapshot =
           saved.covers(leader.partition()) ? null : HeldSnapshots.current(leader);
-      if (snapshot != null) {
+      if (snapshot != null && !hasLocks(snapshot)) {
         try (Cursor items = snapshot.onlyItems()) {
-          parts.write(leader.partition(), items);
+          parts.write(leader, leader.partition(), items);
         }
+      }
+    }
+  }
+
+  /// Other partitions may have applied a transaction that still holds locks here, so such a
+  /// snapshot is closed, and the next attempt takes another.
+  private static boolean hasLocks(ArchivedLog.Snapshot snapshot) throws IOException {
+    boolean hasLocks = true;
+    try {
+      hasLocks = snapshot.locks().next();
+      return hasLocks;
+    } finally {
+      if (hasLocks) {
+        snapshot.close();
       }
     }
   }
@@ -287,12 +302,13 @@ public final class BackupWriter {
     Partition partition = position.partition();
     ArchivedLog log = leader.progress().archived();
     ArchivedLog.Snapshot live = log.snapshot();
-    try (Cursor items = live.onlyItems()) {
-      if (isAt(position, live.state())) {
-        parts.write(partition, items);
+    if (isAt(position, live.state())) {
+      try (Cursor items = ResolvedItems.of(live, position)) {
+        parts.write(leader, partition, items);
         return true;
       }
     }
+    live.close();
     if (!references.covers(partition)) {
       return false;
     }
@@ -308,6 +324,7 @@ public final class BackupWriter {
               if (!isAt(position, state)) {
                 return false;
               }
+              OrphanedLocks.resolve(store, partition, ResolvedItems.committedIn(position));
               try (Cursor items = store.scanOnce(range.from(), range.to())) {
                 parts.write(partition, items);
                 return true;

@@ -19,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 public final class HeldSnapshots implements AutoCloseable {
   private record Key(String backup, Position position) {}
 
+  /// @param node the node whose replica has the items
+  private record Held(long node, Cursor items) {}
+
   private final ReentrantLock lock = new ReentrantLock();
 
   /// Cursors over the items. This field and those below are guarded by `lock`.
-  private final Map<Key, Cursor> cursors = new LinkedHashMap<>();
+  private final Map<Key, Held> cursors = new LinkedHashMap<>();
 
   /// The snapshot that is being written. If it is released meanwhile, the writer closes it.
-  private @Nullable Cursor inUse;
+  private @Nullable Held inUse;
 
   private boolean isClosed;
 
@@ -46,11 +49,12 @@ public final class HeldSnapshots implements AutoCloseable {
     return null;
   }
 
-  /// Takes ownership of the snapshot.
-  void add(String backup, Position position, ArchivedLog.Snapshot snapshot) {
-    Cursor items = snapshot.onlyItems();
-    if (locked(() -> isClosed || cursors.putIfAbsent(new Key(backup, position), items) != null)) {
-      items.close();
+  /// Takes ownership of the snapshot of a node's replica. Blocks.
+  void add(String backup, Position position, long node, ArchivedLog.Snapshot snapshot)
+      throws IOException {
+    Held added = new Held(node, ResolvedItems.of(snapshot, position));
+    if (locked(() -> isClosed || cursors.putIfAbsent(new Key(backup, position), added) != null)) {
+      added.items.close();
     }
   }
 
@@ -61,25 +65,26 @@ public final class HeldSnapshots implements AutoCloseable {
   /// Writes a snapshot, if it is held, and keeps it for a retry. Only one thread may call this.
   void write(String backup, Position position, BackupParts parts) throws IOException {
     Key key = new Key(backup, position);
-    Optional<Cursor> items =
+    @Nullable Held found =
         locked(() -> {
-          inUse = cursors.get(key);
-          return Optional.ofNullable(inUse);
-        });
-    if (items.isEmpty()) {
+              inUse = cursors.get(key);
+              return Optional.ofNullable(inUse);
+            })
+            .orElse(null);
+    if (found == null) {
       return;
     }
     try {
-      items.get().rewind();
-      parts.write(position.partition(), items.get(), () -> !has(backup, position));
+      found.items.rewind();
+      parts.write(position.partition(), found.node, found.items, () -> !has(backup, position));
     } finally {
       boolean isReleased =
           locked(() -> {
             inUse = null;
-            return !items.get().equals(cursors.get(key));
+            return !found.equals(cursors.get(key));
           });
       if (isReleased) {
-        items.get().close();
+        found.items.close();
       }
     }
   }
@@ -89,10 +94,10 @@ public final class HeldSnapshots implements AutoCloseable {
     lock.lock();
     try {
       for (Key key : List.copyOf(cursors.keySet())) {
-        @Nullable Cursor released =
+        @Nullable Held released =
             filter.test(key.backup, key.position) ? cursors.remove(key) : null;
         if (released != null && !released.equals(inUse)) {
-          released.close();
+          released.items.close();
         }
       }
     } finally {

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.scrub;
 
+import java.util.Set;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.message.ScrubMessage;
@@ -242,6 +243,9 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
             new Bytes(difference.range.from()),
             new Bytes(difference.range.to()));
     long verified = context.store().verified().cached().partitionsMillis();
+    SuspectBackups suspects =
+        new SuspectBackups(job.partition(), verified, numbersExcept(round, wrong));
+    suspects.mark(context.backups());
     for (long node : wrong) {
       findings.report(
           ScrubFinding.Kind.REPLICA,
@@ -262,7 +266,16 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
       report =
           client.onMember(node, job.partition().group(), discard, Report.class, job::isAbandoned);
     }
+    // A backup may have begun in between.
+    suspects.mark(context.backups());
     return report;
+  }
+
+  private static Set<Integer> numbersExcept(Round round, List<Long> wrong) {
+    return round.digests.keySet().stream()
+        .filter(node -> !wrong.contains(node))
+        .map(NodeIdentity::node)
+        .collect(Collectors.toSet());
   }
 
   /// Whether the open finding shows other replicas as equal than are now. The replica that the
@@ -401,7 +414,11 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
         // The replicas were rebuilt from one that equalled the archive, so the archive has changed.
         return Report.notCompared(ARCHIVED_COPY_GONE);
       }
+      long verified = context.store().verified().cached().archiveMillis();
+      SuspectBackups suspects = new SuspectBackups(archive.job().partition(), verified, Set.of());
+      suspects.mark(context.backups());
       archive.repair(client.newId());
+      suspects.mark(context.backups());
       findings.markRepairing(ScrubFinding.Kind.ARCHIVE, archive.job().partition());
       return Report.notCompared("it has just been repaired from the archive");
     }

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.scrub;
 
+import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -37,6 +38,7 @@ public record ScrubContext(
     Catalogue catalogue,
     ClusterVersion version,
     ScrubStore store,
+    BackupStore backups,
     Propagator propagator,
     @Nullable ReferenceReplicas references) {
   /// Returns the current options, which follow the cluster settings.

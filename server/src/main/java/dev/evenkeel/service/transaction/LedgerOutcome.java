@@ -18,10 +18,10 @@ public final class LedgerOutcome {
   /// @param item the ledger item stored under the transaction's key, or null
   public static boolean isCommittedBy(
       long micros, Transaction transaction, @Nullable BinaryItem item) {
-    if (item == null) {
-      return false;
-    }
-    LedgerEntry entry = LedgerEntry.of(item);
+    return item != null && isCommittedBy(micros, transaction, LedgerEntry.of(item));
+  }
+
+  static boolean isCommittedBy(long micros, Transaction transaction, LedgerEntry entry) {
     return entry.isOf(transaction)
         && (entry.state() == LedgerEntry.State.COMMITTED || entry.state() == LedgerEntry.State.DONE)
         && entry.commitMicros() <= micros;

@@ -133,9 +133,7 @@ class GroupRecoveryTest {
             store,
             new ReplicaVectors(store),
             new SpeculativeState(store),
-            ReplicaState.first(PARENT, MEMBERS),
-            _ -> {},
-            _ -> {});
+            ReplicaState.first(PARENT, MEMBERS), _ -> {}, new TimeCuts(), _ -> {});
     applier.choose(entry);
     applier.apply();
   }

@@ -146,7 +146,7 @@ public final class ArchiveSamples {
           byte[] key = {1};
           Cursor pairs = StoreSamples.storeOf(key, key).scanOnce(key, new byte[] {2});
           PartitionSnapshot.write(
-              new ArchivedLog.Snapshot(state, List.of(pairs), pairs),
+              new ArchivedLog.Snapshot(state, List.of(pairs), pairs, pairs),
               layout,
               sink,
               snapshot.id(),

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.allfeatures;
 
+import dev.evenkeel.data.model.Feature;
 import static dev.evenkeel.simulation.control.Calls.time;
 
 import dev.evenkeel.data.model.AttributeValue;
@@ -52,7 +53,21 @@ final class Copies {
     cluster.site.once("SnapshotArchive", "{}");
   }
 
+  private static void checkBackup(
+      CheckedTable table, Map<String, String> items, Period period, boolean isWhole) {
+    table.view.checkCopy(items, period);
+    if (isWhole) {
+      table.view.checkTransactions(items, period);
+    }
+  }
+
+  private boolean takesWholeBackups() {
+    return Feature.WHOLE_BACKUPS.isIn(
+        Math.toIntExact(calls.ok("DescribeUpgrade", "{}").integer("clusterVersion")));
+  }
+
   private void backUp(CheckedTable table) {
+    boolean isWhole = takesWholeBackups();
     long sent = all.now();
     ClientResponse created =
         cluster.site.once(
@@ -74,7 +89,7 @@ final class Copies {
         cluster.housekeeping.noteDeletion(Calls.member(created, "BackupArn"));
         cluster.site.once("DeleteBackup", "{" + arn + "}");
         Guarantee.HONEST.require(cluster.awaitCreated(copy), "cannot restore", arn);
-        table.view.checkCopy(take(copy), request);
+        checkBackup(table, take(copy), request, isWhole);
       }
     });
   }
@@ -96,6 +111,7 @@ final class Copies {
     calls.okOr("ValidationException", "DeleteBackupSchedule", "{'Name':'often'}");
     all.sleep(Calls.SECOND);
     CheckedTable table = all.any(cluster.tables.values());
+    boolean isWhole = takesWholeBackups();
     List<String> earlier = Calls.members(calls.ok("ListBackups", "{}"), "BackupArn");
     long sent = all.now();
     cluster.housekeeping.putSchedule("often", table.name, "rate(1 minute)", Duration.ofSeconds(1));
@@ -121,7 +137,7 @@ final class Copies {
           "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(arn.orElseThrow(), copy));
       Guarantee.HONEST.require(cluster.awaitCreated(copy), "cannot restore", arn);
     });
-    table.view.checkCopy(take(copy), all.since(sent));
+    checkBackup(table, take(copy), all.since(sent), isWhole);
   }
 
   /// Restores a table into another region, which reads this cluster's archive while it is being

@@ -278,6 +278,12 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "BackupPositionTest.waitingBackupHasNoLaterWrite",
                 "assertThat(calls.scan(\"copy\")).isEqualTo(before)"),
+        mutant("a backup omits the locked writes of committed transactions")
+            .patch(
+                "service/backup/CutPositions.java",
+                "outcomes.isCommittedBy(cut.micros(), each)",
+                "outcomes.isCommittedBy(0, each)")
+            .caughtBy("WholeBackupTest.backupsDuringTransactionsAreWhole", "halves of transactions"),
         mutant("a former leader changes a backup")
             .patch(
                 "service/backup/BackupPositioner.java", "areFixed(backup, taken.values())", "false")

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.archive;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,7 +104,7 @@ class BackupPositionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3, 4})
+  @ValueSource(ints = {2, 3, 4, 7})
   void waitingBackupHasNoLaterWrite(int version) {
     region.nodes().forEach(node -> node.runVersion(version));
     start(false, 2);
@@ -116,8 +117,9 @@ class BackupPositionTest {
 
   /// The leader pauses before it stores a position, and its successor takes another.
   @ParameterizedTest
-  @ValueSource(ints = {4, 12})
-  void formerLeaderDoesNotChangeTheBackup(int pauseSeconds) {
+  @CsvSource({"6,4", "6,12", "7,4", "7,12"})
+  void formerLeaderDoesNotChangeTheBackup(int version, int pauseSeconds) {
+    region.nodes().forEach(node -> node.runVersion(version));
     start(false, 1);
     long group =
         Long.parseLong(Calls.member(calls.ok("ListPartitions", Calls.named("tab")), "partition"));

@@ -1,5 +1,7 @@
 package dev.evenkeel.frontend.api.backup;
 
+import java.time.Duration;
+import java.util.function.ToLongFunction;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
@@ -31,6 +33,10 @@ public final class BackupOperations {
   /// @param windows returns the recovery window of a table with point-in-time recovery; blocks
   ///   briefly
   /// @param latest returns null until the cluster version allows cuts; blocks
+  /// @param leaderMicros returns a commit time after those of all acknowledged writes, or 0 until the
+  ///   cluster version allows a backup at one commit time; blocks
+  /// @param catalogueLag returns how long a storage node may wait before it reads a change of the
+  ///   catalogue
   public record Archive(
       BackupStore backups,
       Supplier<String> timeline,
@@ -39,7 +45,9 @@ public final class BackupOperations {
       Clock time,
       RetentionLimits retention,
       Function<Table, RecoveryWindow> windows,
-      Supplier<@Nullable Latest> latest) {
+      Supplier<@Nullable Latest> latest,
+ ToLongFunction<Table> leaderMicros,
+ Supplier<Duration> catalogueLag) {
     public Backup.Moment at(long micros) {
       return Backup.Moment.of(timeline.get(), ledger.get(), micros);
     }

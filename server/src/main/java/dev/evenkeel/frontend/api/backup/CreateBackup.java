@@ -1,5 +1,7 @@
 package dev.evenkeel.frontend.api.backup;
 
+import java.util.concurrent.TimeUnit;
+import java.util.List;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
@@ -35,8 +37,13 @@ final class CreateBackup implements Operation.Blocking {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
   /// With more partitions than a new table can have, the response is sent after this time at the
-  /// latest, before SDKs time out. The backup's creation time then continues to advance.
+  /// latest, before SDKs time out. Without a cut, the backup's creation time then continues to advance.
   private static final Duration LARGE_TABLE_TIMEOUT = Duration.ofSeconds(20);
+
+  /// How far a backup's cut is in the future. Every replica must receive the cut before it gets
+  /// there, so each further attempt allows more time.
+  private static final List<Duration> LEADS =
+      List.of(Duration.ofMillis(200), Duration.ofMillis(800), Duration.ofSeconds(3));
 
   private final Environment environment;
   private final TableResolver tables;
@@ -82,10 +89,27 @@ final class CreateBackup implements Operation.Blocking {
           "Table is being " + table.status().name().toLowerCase(Locale.ROOT) + ": " + table.name());
     }
     backups.checkSize(table);
-    long now = rules.requireArchive().time().wallMillis();
-    String id = newId.apply(now);
-    Backup backup = Backup.started(id, name, table, now, Backup.Type.USER);
-    backups.positions().change(id, _ -> BackupPositions.AWAITED);
+    for (Duration lead : LEADS) {
+      @Nullable Backup backup = attempt(table, name, newId, lead);
+      if (backup != null) {
+        return backup;
+      }
+    }
+    throw ApiException.internal("the backup failed: " + BackupPositions.MISSED_CUT);
+  }
+
+  /// Returns null if a partition has missed the cut, as after a split or a change of its leader.
+  private @Nullable Backup attempt(
+      Table table, String name, LongFunction<String> newId, Duration lead) {
+    BackupOperations.Archive archive = rules.requireArchive();
+    BackupStore backups = archive.backups();
+    long leaderMicros = archive.leaderMicros().applyAsLong(table);
+    Duration wait = leaderMicros == 0 ? Duration.ZERO : lead.plus(archive.catalogueLag().get());
+    long created = archive.time().wallMillis() + wait.toMillis();
+    String id = newId.apply(created);
+    Backup backup = Backup.started(id, name, table, created, Backup.Type.USER);
+    long cut = leaderMicros + TimeUnit.MICROSECONDS.convert(wait);
+    backups.positions().change(id, _ -> BackupPositions.awaited(cut));
     backups.add(backup);
     // A deletion marks the table and then waits for its backups. Checking in the opposite order
     // ensures that one of the two notices the other.
@@ -95,19 +119,24 @@ final class CreateBackup implements Operation.Blocking {
       backups.change(id, added -> added.with(Backup.State.DELETED));
       throw PointInTimeRecovery.notFound(table.name());
     }
-    return backup.createdAt(await(backups, backup).createdMillis());
+    @Nullable Backup fixed = await(backups, backup, wait);
+    return fixed == null ? null : backup.createdAt(fixed.createdMillis());
   }
 
-  /// Returns the backup's state once the response is due.
-  private Backup await(BackupStore backups, Backup started) {
+  /// Returns the backup's state once the response is due, or null if it has missed its cut.
+  private @Nullable Backup await(BackupStore backups, Backup started, Duration lead) {
     long startedAt = environment.clock().monotonicNanos();
-    long progressAt = startedAt;
+    long progressAt = startedAt + lead.toNanos();
     int count = 0;
     while (true) {
       long now = environment.clock().monotonicNanos();
       // The positions are read first, because they are removed when the backup is complete.
       BackupPositions positions = backups.positions().of(started.id());
       @Nullable Backup backup = backups.find(started.id());
+      if (backup != null && backup.problem().equals(BackupPositions.MISSED_CUT)) {
+        backups.change(started.id(), missed -> missed.with(Backup.State.DELETED));
+        return null;
+      }
       if (backup == null || backup.state() == Backup.State.DELETED) {
         throw ApiException.internal(
             "the backup failed: "

@@ -51,7 +51,13 @@ final class RestoreTableFromBackup implements Operation.Blocking {
       throw ApiException.validation(
           "The backup is damaged: "
               + backup.problem()
-              + ". If you can put the object back, do so and run 'evenkeel archive verify'");
+              + (backup.isSuspect()
+                  ? ". To restore it anyway, run 'evenkeel restore from self "
+                      + backup.table().name()
+                      + "=NEW --backup "
+                      + backup.id()
+                      + "'"
+                  : ". If you can put the object back, do so and run 'evenkeel archive verify'"));
     }
     RestoreState state =
         RestoreState.started(backup, backup.arn(), backup.table().arn(), clock.wallMillis());
