@@ -212,6 +212,10 @@ final class NodeRecovery implements Survivor {
   @Override
   public Survivor.Plan plan() throws IOException {
     Recovery.Plan plan = recovery().plan();
+    if (plan.lacksLog()) {
+      throw new IOException(
+          "the archive has no log of this cluster; mount it, or give up the writes that only it has with --without-archive");
+    }
     Recovery.Effects effects = plan.effects();
     long needed = effects.bytes().getOrDefault(member.number(), 0L);
     long free = freeBytes();

@@ -201,6 +201,14 @@ class RecoverCommandTest {
         .contains("the archive cannot be checked for a recovery");
   }
 
+  @Test
+  void anArchiveWithoutTheClustersLogIsRejected() throws Exception {
+    start().close();
+
+    assertThat(run(self, "recover", "--archive=file:" + files))
+        .contains("has no log of this cluster", "--without-archive");
+  }
+
   /// Acts like a proxy whose node is down.
   private static void closeConnections(ServerSocket port) {
     try {

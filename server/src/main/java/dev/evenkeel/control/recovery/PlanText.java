@@ -14,8 +14,7 @@ import java.util.function.Predicate;
 record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all) {
   private static final int NAMES_MAX = 20;
 
-  /// @param lacksLog whether an archive was given that has nothing to add
-  List<String> summary(Recovery.Effects effects, boolean lacksLog) {
+  List<String> summary(Recovery.Effects effects) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "Surviving nodes: "
@@ -29,10 +28,6 @@ record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all) {
     } else {
       lines.add(
           "If those nodes are only cut off from this one, stop here: they may have later writes.");
-    }
-    if (lacksLog) {
-      lines.add(
-          "WARNING: the archive has no log of this cluster. Check --archive, and that it is mounted.");
     }
     add("WARNING: these tables lose whole partitions", tables(PlanText::staysEmpty), lines);
     add(

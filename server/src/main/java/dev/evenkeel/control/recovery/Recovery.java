@@ -54,13 +54,15 @@ public record Recovery(
   /// @param cluster the ID of the recovered cluster, which includes that of the plan
   /// @param identity this node's new identity
   /// @param rows a heading, and a row for each group
+  /// @param lacksLog whether an archive was given that has no log of the cluster
   public record Plan(
       ClusterId cluster,
       long identity,
       List<List<String>> rows,
       List<String> summary,
       List<String> notes,
-      Effects effects) {}
+ Effects effects,
+ boolean lacksLog) {}
 
   /// @param rebuiltIndexes as `TABLE/INDEX`
   /// @param disabledTriggers their UUIDs, or the names of Kinesis destinations
@@ -175,7 +177,8 @@ public record Recovery(
         new Effects(
             lost, salvage.rebuiltIndexes, triggers, new RemovedKeys(system).all(), bytes(all));
     List<String> summary =
-        text.summary(effects, archive != null && (copies == null || copies.newestMicros() == 0));
+        text.summary(effects);
+ boolean lacksLog = archive != null && (copies == null || copies.newestMicros() == 0);
     // No plan can be confirmed while the cluster still runs somewhere and writes to the archive.
     long fingerprint =
         reports.fingerprint(
@@ -202,7 +205,7 @@ public record Recovery(
     for (TableSalvage.Salvaged table : all) {
       groups.form(table);
     }
-    return new Plan(cluster, groups.identity(reports.self()), rows, summary, work.notes(), effects);
+    return new Plan(cluster, groups.identity(reports.self()), rows, summary, work.notes(), effects, lacksLog);
   }
 
   private List<Integer> lostNodes(SystemTable system) throws IOException {

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.backup;
 
+import java.util.HashSet;
 import dev.evenkeel.cluster.message.Transaction;
 import java.util.function.Predicate;
 import java.util.Collections;
@@ -52,7 +53,7 @@ final class ResolvedItems implements Cursor {
   }
 
   static Predicate<Transaction> committedIn(Position position) {
-    Set<String> ids = Set.copyOf(position.committed());
+    Set<String> ids = new HashSet<>(position.committed());
     return transaction -> ids.contains(transaction.id().text());
   }
 

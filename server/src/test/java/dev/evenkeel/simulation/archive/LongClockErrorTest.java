@@ -20,11 +20,11 @@ class LongClockErrorTest {
     RecoverableRegion region = new RecoverableRegion(8, Duration.ofSeconds(5));
     Calls calls = region.calls;
     long start = region.quietTime();
-    calls.region.clockError(60_000_000);
+    calls.region.clockError(120_000_000);
     calls.sleep(3 * SECOND);
     String put = "{'TableName':'tab','Item':{'p':{'S':'large'},'v':{'S':'%s'}}}";
-    for (int i = 0; i < 200; i++) {
-      calls.ok("PutItem", put.formatted(Integer.toString(i % 10).repeat(390_000)));
+    for (int i = 0; i < 1_400; i++) {
+      calls.ok("PutItem", put.formatted(Integer.toString(i % 10).repeat(50_000)));
     }
     calls.sleep(11 * SECOND);
     // The batch with the one frozen commit also has an ordinary one, so its header shows nothing.
@@ -32,11 +32,11 @@ class LongClockErrorTest {
     calls.region.clockError(0);
     calls.sleep(SECOND);
     calls.ok("PutItem", put.formatted("after"));
-    calls.sleep(90 * SECOND);
+    calls.sleep(130 * SECOND);
     calls.stopRegion();
     region.archive.objects.delete(region.archive.names("/gaps/7fff"));
 
-    assertThat(region.replace().once("RestoreRegion", "{'At':%d}".formatted(start + 20)).body())
+    assertThat(region.replace().once("RestoreRegion", "{'At':%d}".formatted(start + 100)).body())
         .contains("a clock was set back");
   }
 }

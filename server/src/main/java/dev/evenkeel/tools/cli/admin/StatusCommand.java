@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
       "  watch evenkeel status --text",
       "",
       "The exit status is 1 if the cluster is not healthy, or has any problem.",
-      "--wait waits only for the replicas (in JSON, the state 'sound'), and then exits with status 0.",
+      "With --wait, it is 0 once the replicas are healthy. In JSON, that state is 'sound'.",
     })
 public final class StatusCommand implements Callable<Integer> {
 
