@@ -21,4 +21,4 @@ public record ArchiveLimits(
     Duration archiveInterval,
     Duration verifyInterval,
     long backedUpPerSecond,
- String previousLocation) {}
+    String previousLocation) {}

@@ -503,7 +503,7 @@ public final class SettingsReader {
         get(ARCHIVE_INTERVAL),
         get(ARCHIVE_COMPARED),
         get(BACKUP_MAX),
- getOr(SettingKeys.PREVIOUS_ARCHIVE, ""));
+        getOr(SettingKeys.PREVIOUS_ARCHIVE, ""));
   }
 
   private ServiceSettings service(

@@ -1,8 +1,6 @@
 package dev.evenkeel.node;
 
-import java.time.Duration;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
-import dev.evenkeel.service.transaction.LiveOutcomes;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -70,8 +68,10 @@ import dev.evenkeel.service.backup.BackupWriter;
 import dev.evenkeel.service.backup.HeldSnapshots;
 import dev.evenkeel.service.backup.Preloader;
 import dev.evenkeel.service.backup.RestoreCoordinator;
+import dev.evenkeel.service.transaction.LiveOutcomes;
 import dev.evenkeel.service.transfer.ImportErrors;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -113,7 +113,8 @@ final class ArchiveWiring {
       Supplier<ArchiveOptions> live,
       RetentionLimits retention,
       ScrubStore scrubs,
-      DeletionMarks marks) throws IOException {
+      DeletionMarks marks)
+      throws IOException {
     this.marks = marks;
     this.scrubs = scrubs;
     this.environment = setup.environment();
@@ -125,7 +126,7 @@ final class ArchiveWiring {
     this.records = setup.records();
     this.space = new SpaceMonitor(options.objects, environment.clock());
     this.guard = new ArchiveGuard(setup, space, options.isChangeConfirmed);
- guard.requireStartable();
+    guard.requireStartable();
     this.objects = new GuardedArchive(space, guard);
     this.readers =
         new ArchiveReaders(
@@ -311,7 +312,9 @@ final class ArchiveWiring {
         settings.usesDisk()
             ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
             : ScratchStore::inMemory,
-        buckets, sources, !settings.archiveLimits().previousLocation().isEmpty());
+        buckets,
+        sources,
+        !settings.archiveLimits().previousLocation().isEmpty());
   }
 
   /// The archive's object store and settings.
@@ -326,7 +329,7 @@ final class ArchiveWiring {
       ScratchStore.Opener stores,
       Bucket.Resolver buckets,
       Map<String, ObjectStore> sources,
- boolean isChangeConfirmed) {}
+      boolean isChangeConfirmed) {}
 
   /// See [RecoveryWindowCache#awaitEnd].
   boolean awaitEnd(Table table, long neededMicros) {
@@ -352,8 +355,8 @@ final class ArchiveWiring {
         retention,
         windows::of,
         () -> version.allowsNow(Feature.LOG_CUTS) ? latest : null,
- table -> version.allowsNow(Feature.WHOLE_BACKUPS) ? states.leaderMicros(table) : 0,
- this::catalogueLag);
+        table -> version.allowsNow(Feature.WHOLE_BACKUPS) ? states.leaderMicros(table) : 0,
+        this::catalogueLag);
   }
 
   /// Only the three nodes with a replica of the catalogue are notified of its changes.
@@ -402,8 +405,8 @@ final class ArchiveWiring {
       Lifecycle lifecycle,
       Telemetry telemetry,
       Autoadmin autoadmin,
- RequestRouter router,
- TransferStore transfers,
+      RequestRouter router,
+      TransferStore transfers,
       Consumer<ArchiveContext> startTransfers,
       ScheduleRunner schedules,
       Supplier<String> keyProblem,

@@ -705,8 +705,9 @@ final class Wiring {
                     lifecycle,
                     options.telemetry(),
                     autoadmin,
- router,
- transfers.store(), transfers.worker(runner, buckets(), router, admission),
+                    router,
+                    transfers.store(),
+                    transfers.worker(runner, buckets(), router, admission),
                     schedules,
                     options.encryption()::problem,
                     point);
@@ -737,8 +738,9 @@ final class Wiring {
               catalogue,
               startupState.version(),
               scrubs,
- autoadmin.backups(),
- propagator, archived(ArchiveWiring::references));
+              autoadmin.backups(),
+              propagator,
+              archived(ArchiveWiring::references));
       Scrub.start(
           context,
           options.repairs(),

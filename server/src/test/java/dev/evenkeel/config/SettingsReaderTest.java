@@ -49,8 +49,9 @@ class SettingsReaderTest {
                     false,
                     Duration.ofSeconds(5),
                     Duration.ofDays(1),
-                    (4L << 20) * Runtime.getRuntime().availableProcessors(), ""),
- new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
+                    (4L << 20) * Runtime.getRuntime().availableProcessors(),
+                    ""),
+                new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
                 new FunctionSettings(
                     Map.of(),
                     Duration.ofMinutes(1),

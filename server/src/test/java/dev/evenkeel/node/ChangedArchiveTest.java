@@ -1,12 +1,12 @@
 package dev.evenkeel.node;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.kit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +16,8 @@ class ChangedArchiveTest {
   @TempDir private Path root;
 
   private KeyedNode start(String... settings) throws Exception {
-    return new KeyedNode(root.resolve("data"), ("zones=1 " + String.join(" ", settings)).split(" "));
+    return new KeyedNode(
+        root.resolve("data"), ("zones=1 " + String.join(" ", settings)).split(" "));
   }
 
   private String archive(String name) {
@@ -35,7 +36,6 @@ class ChangedArchiveTest {
     Await.until(
         "the backup",
         () -> node.root().call("DescribeBackup", request).get("BackupStatus").equals("AVAILABLE"));
-    
   }
 
   @Test
@@ -43,7 +43,7 @@ class ChangedArchiveTest {
     String timeline;
     try (KeyedNode node = start(archive("right"))) {
       backUp(node);
-      
+
       timeline = node.run(node.root(), "archive", "adopt").text();
     }
 

@@ -216,7 +216,9 @@ public final class DatabaseBuilder {
             encrypted == null ? objects : encrypted,
             options,
             stores,
-            name -> MemoryBucket.in(objects, name), sources, true);
+            name -> MemoryBucket.in(objects, name),
+            sources,
+            true);
     return this;
   }
 

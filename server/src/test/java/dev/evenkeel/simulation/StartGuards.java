@@ -1,8 +1,7 @@
 package dev.evenkeel.simulation;
 
-import java.util.Optional;
-import dev.evenkeel.control.startup.ArchiveChange;
 import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.control.startup.ArchiveChange;
 import dev.evenkeel.control.startup.Obstacle;
 import dev.evenkeel.control.startup.Place;
 import dev.evenkeel.control.startup.StartDecision;
@@ -13,6 +12,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

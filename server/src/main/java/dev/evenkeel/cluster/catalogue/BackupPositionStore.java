@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the [BackupPositions] of each backup in progress as the system item
-/// `backup-positions/<id>`. Earlier releases ignore these items, so only a cut needs a cluster version.
-/// All methods block.
+/// `backup-positions/<id>`. Earlier releases ignore these items, so only a cut needs a cluster
+/// version. All methods block.
 public final class BackupPositionStore {
   static final String PREFIX = "backup-positions/";
 

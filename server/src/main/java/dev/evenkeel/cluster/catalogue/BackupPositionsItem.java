@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /// Encodes [BackupPositions] as an item of the system table.
 ///
-/// Attributes: `awaited`, `cut`?, `positions` [[group, table, from, to, slot, commit time, bytes, entry,
-/// [node…], transaction ID…]…], `losses` [[group, node]…]. Both lists may have pages.
+/// Attributes: `awaited`, `cut`?, `positions` [[group, table, from, to, slot, commit time, bytes,
+/// entry, [node…], transaction ID…]…], `losses` [[group, node]…]. Both lists may have pages.
 final class BackupPositionsItem implements PagedCodec<BackupPositions> {
   static final BackupPositionsItem CODEC = new BackupPositionsItem();
 
@@ -53,23 +53,26 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
 
   private static AttributeValue encodePosition(Position position) {
     Partition partition = position.partition();
-    Stream<AttributeValue> fixed = Stream.of(
- N.of(partition.group()), N.of(partition.table()),
-        new B(partition.from()),
-        new B(partition.to()),
-        N.of(position.slot()),
-        N.of(position.commitMicros()),
-        N.of(position.bytes()),
-        N.of(position.entry()),
-        new L(position.holders().stream().<AttributeValue>map(N::of).toList()));
- return new L(Stream.concat(fixed, position.committed().stream().map(AttributeValue.S::new)).toList());
+    Stream<AttributeValue> fixed =
+        Stream.of(
+            N.of(partition.group()),
+            N.of(partition.table()),
+            new B(partition.from()),
+            new B(partition.to()),
+            N.of(position.slot()),
+            N.of(position.commitMicros()),
+            N.of(position.bytes()),
+            N.of(position.entry()),
+            new L(position.holders().stream().<AttributeValue>map(N::of).toList()));
+    return new L(
+        Stream.concat(fixed, position.committed().stream().map(AttributeValue.S::new)).toList());
   }
 
   @Override
   public BackupPositions decode(ItemFields item, Pages pages) {
     return new BackupPositions(
         item.bool("awaited"),
- item.has(CUT) ? item.number(CUT) : 0,
+        item.has(CUT) ? item.number(CUT) : 0,
         list(item, pages, POSITIONS, BackupPositionsItem::decodePosition),
         list(item, pages, LOSSES, loss -> new Loss(asNumber(loss.get(0)), asNumber(loss.get(1)))));
   }
@@ -93,6 +96,6 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
         asNumber(fields.get(6)),
         asNumber(fields.get(7)),
         asList(fields.get(8)).stream().map(ItemFields::asNumber).toList(),
- fields.stream().skip(9).map(ItemFields::asText).toList());
+        fields.stream().skip(9).map(ItemFields::asText).toList());
   }
 }

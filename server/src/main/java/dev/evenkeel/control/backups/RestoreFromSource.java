@@ -280,7 +280,9 @@ public record RestoreFromSource(
                 + "; choose another, or restore it anyway with --backup "
                 + backup.id());
       }
-      restores.add( new Restore( id -> backup.borrowed(timeline, id, time.wallMillis()),
+      restores.add(
+          new Restore(
+              id -> backup.borrowed(timeline, id, time.wallMillis()),
               backup.arn(),
               time.wallMillis(),
               "from " + describe(backup) + (isUnique ? "" : ", the latest " + recency)));

@@ -1,7 +1,5 @@
 package dev.evenkeel.control.backups;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
@@ -24,7 +22,9 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The admin operations on backup schedules.
@@ -88,13 +88,17 @@ public record ScheduleOperations(
     long now = time.wallMillis();
     BackupSchedule.Rule rule = rule(request, now);
     @Nullable BackupSchedule changed =
-        runner.store().change(name, before -> {
-          BackupSchedule next = before.restarted(rule, before.pausedBecause(), now);
-          if (!request.get(CONFIRMED, false)) {
-            requireNoNewlyExpired(before, next);
-          }
-          return next;
-        });
+        runner
+            .store()
+            .change(
+                name,
+                before -> {
+                  BackupSchedule next = before.restarted(rule, before.pausedBecause(), now);
+                  if (!request.get(CONFIRMED, false)) {
+                    requireNoNewlyExpired(before, next);
+                  }
+                  return next;
+                });
     if (changed != null) {
       return List.of(changed);
     }
@@ -114,7 +118,8 @@ public record ScheduleOperations(
 
   private void requireNoNewlyExpired(BackupSchedule before, BackupSchedule next) {
     List<Backup> expired = new ArrayList<>(runner.expired(next));
-    Set<String> earlier = runner.expired(before).stream().map(Backup::id).collect(Collectors.toSet());
+    Set<String> earlier =
+        runner.expired(before).stream().map(Backup::id).collect(Collectors.toSet());
     expired.removeIf(each -> earlier.contains(each.id()));
     if (!expired.isEmpty()) {
       throw ApiException.validation(
@@ -201,9 +206,7 @@ public record ScheduleOperations(
   private JsonOut effects(BackupSchedule schedule, JsonOut out) {
     List<Long> runs = schedule.rule().nextMillis(time.wallMillis(), RUNS_SHOWN);
     List<Backup> expired = runner.expired(schedule);
-    out.strings(
-            "nextRuns",
-            runs.stream().map(at -> Instant.ofEpochMilli(at).toString()).toList())
+    out.strings("nextRuns", runs.stream().map(at -> Instant.ofEpochMilli(at).toString()).toList())
         // The CLI of release 0.6.0 requires this member.
         .strings("warnings", List.of())
         .number("expiredCount", expired.size())

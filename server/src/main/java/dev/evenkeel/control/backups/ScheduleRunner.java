@@ -309,7 +309,11 @@ public final class ScheduleRunner {
             new Symptom(
                 AlarmKind.BACKUP_MISSED,
                 "schedule " + each.name(),
-                "schedule " + each.name() + (each.ruleProblem().isEmpty() ? " is not taking its backups" : " is ambiguous"),
+                "schedule "
+                    + each.name()
+                    + (each.ruleProblem().isEmpty()
+                        ? " is not taking its backups"
+                        : " is ambiguous"),
                 problem(each)))
         .toList();
   }

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.fleet;
 
-import dev.evenkeel.frontend.api.admin.Fleet;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -31,6 +30,7 @@ import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.admin.Fleet;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.service.archive.ArchivedRegions;
 import dev.evenkeel.service.archive.LostRegion;
@@ -123,7 +123,8 @@ public final class RegionRestorer {
     List<String> warnings = new ArrayList<>(state.warnings());
     SystemTableSnapshot access = afterRecoveries(source, newest, warnings);
     if (source.coverage().isEstimated()) {
-      warnings.add("a progress object is damaged, so the writes of the last seconds may be incomplete");
+      warnings.add(
+          "a progress object is damaged, so the writes of the last seconds may be incomplete");
     }
     String keySummary = keys.restore(access, masterKey, isDryRun);
     resources.restoreIamAndBackups(newest, access, system.tables(), archive);
@@ -148,19 +149,20 @@ public final class RegionRestorer {
         }
       }
     }
-    String summary = (isDryRun ? "would restore " : "restoring ")
-        + (names.size() == 1 ? "1 table" : names.size() + " tables")
-        + " of region "
-        + source.id()
-        + " as of "
-        + state.description()
-        + (names.isEmpty() ? "" : ": " + String.join(", ", names))
-        + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
-        + resources.summary()
-        + keySummary
-        + settings(newest)
-        + renaming(system.tables().getFirst())
-        + warnings.stream().map(each -> "; " + each).collect(Collectors.joining());
+    String summary =
+        (isDryRun ? "would restore " : "restoring ")
+            + (names.size() == 1 ? "1 table" : names.size() + " tables")
+            + " of region "
+            + source.id()
+            + " as of "
+            + state.description()
+            + (names.isEmpty() ? "" : ": " + String.join(", ", names))
+            + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
+            + resources.summary()
+            + keySummary
+            + settings(newest)
+            + renaming(system.tables().getFirst())
+            + warnings.stream().map(each -> "; " + each).collect(Collectors.joining());
     return new Fleet.Plan(0, summary, problems);
   }
 

@@ -61,8 +61,8 @@ public record Recovery(
       List<List<String>> rows,
       List<String> summary,
       List<String> notes,
- Effects effects,
- boolean lacksLog) {}
+      Effects effects,
+      boolean lacksLog) {}
 
   /// @param rebuiltIndexes as `TABLE/INDEX`
   /// @param disabledTriggers their UUIDs, or the names of Kinesis destinations
@@ -176,9 +176,8 @@ public record Recovery(
     Effects effects =
         new Effects(
             lost, salvage.rebuiltIndexes, triggers, new RemovedKeys(system).all(), bytes(all));
-    List<String> summary =
-        text.summary(effects);
- boolean lacksLog = archive != null && (copies == null || copies.newestMicros() == 0);
+    List<String> summary = text.summary(effects);
+    boolean lacksLog = archive != null && (copies == null || copies.newestMicros() == 0);
     // No plan can be confirmed while the cluster still runs somewhere and writes to the archive.
     long fingerprint =
         reports.fingerprint(
@@ -205,7 +204,8 @@ public record Recovery(
     for (TableSalvage.Salvaged table : all) {
       groups.form(table);
     }
-    return new Plan(cluster, groups.identity(reports.self()), rows, summary, work.notes(), effects, lacksLog);
+    return new Plan(
+        cluster, groups.identity(reports.self()), rows, summary, work.notes(), effects, lacksLog);
   }
 
   private List<Integer> lostNodes(SystemTable system) throws IOException {

@@ -7,7 +7,8 @@ import java.util.Optional;
 ///
 /// A forgotten or mistyped setting stops the archiving, and makes the cluster look like a clone,
 /// which pauses its schedules and triggers. The operator therefore confirms a change by naming the
-/// previous location. That confirmation may stay in the settings, because it admits no later change.
+/// previous location. That confirmation may stay in the settings, because it admits no later
+/// change.
 ///
 /// @param archive the location in the settings, as in [Place]
 /// @param previous the value of `--previous-archive`, or empty

@@ -1,8 +1,8 @@
 package dev.evenkeel.control.status;
 
-import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;

@@ -13,11 +13,12 @@ import java.util.stream.Stream;
 ///   transactions; 0 before cluster version 7
 public record BackupPositions(
     boolean isAwaited, long cutMicros, List<Position> positions, List<Loss> losses) {
-  
+
   public static final BackupPositions NONE = new BackupPositions(false, 0, List.of(), List.of());
 
   /// Why a backup fails whose cut has reached a partition's leader too late.
-  public static final String MISSED_CUT = "a partition's state at the time of the backup was not captured";
+  public static final String MISSED_CUT =
+      "a partition's state at the time of the backup was not captured";
 
   /// CreateBackup fails if no further position is fixed for this long.
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -36,7 +37,7 @@ public record BackupPositions(
       long bytes,
       long entry,
       List<Long> holders,
- List<String> committed) {
+      List<String> committed) {
     public Loss lostBy(long node) {
       return new Loss(partition.group(), node);
     }
@@ -78,6 +79,9 @@ public record BackupPositions(
 
   public BackupPositions withLosses(List<Loss> added) {
     return new BackupPositions(
-        isAwaited, cutMicros, positions, Stream.concat(losses.stream(), added.stream()).distinct().toList());
+        isAwaited,
+        cutMicros,
+        positions,
+        Stream.concat(losses.stream(), added.stream()).distinct().toList());
   }
 }

@@ -64,7 +64,8 @@ public record BackupSchedule(
     private boolean runsTwiceWithin(long minutes) {
       Schedule times =
           Schedule.parse(
-              expression.replaceFirst("^(cron\\(\\s*\\S+\\s+\\S+).*", "$1 * * ? *)"), ZoneOffset.UTC);
+              expression.replaceFirst("^(cron\\(\\s*\\S+\\s+\\S+).*", "$1 * * ? *)"),
+              ZoneOffset.UTC);
       long previous = -minutes;
       for (long minute = 1; minute <= Duration.ofDays(2).toMinutes(); minute++) {
         if (times.includes(Instant.ofEpochMilli(minute * MINUTE_MILLIS), Instant.EPOCH)) {
@@ -154,7 +155,10 @@ public record BackupSchedule(
     String ambiguity = rule.ambiguity();
     return ambiguity.isEmpty()
         ? ""
-        : ambiguity + ". No backup expires until you run 'evenkeel backup schedule " + name + "' again";
+        : ambiguity
+            + ". No backup expires until you run 'evenkeel backup schedule "
+            + name
+            + "' again";
   }
 
   public String backupName() {

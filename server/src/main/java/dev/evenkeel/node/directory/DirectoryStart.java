@@ -1,23 +1,22 @@
 package dev.evenkeel.node.directory;
 
-import java.io.UncheckedIOException;
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
-import dev.evenkeel.control.startup.ArchiveChange;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.startup.ArchiveChange;
 import dev.evenkeel.control.startup.Place;
 import dev.evenkeel.control.startup.StartDecision;
 import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Begins the [StartSequence] on a real data directory, with the node's settings.
@@ -67,10 +66,12 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
       return false;
     }
     try (Stream<Path> entries = Files.walk(archive)) {
-      return entries.anyMatch(
-          each ->
-              archive.relativize(each).toString().matches("(backups|regions/[^/]+/(log|snapshots|journal))/.+")
-                  && Files.isRegularFile(each));
+      return entries.anyMatch(each ->
+          archive
+                  .relativize(each)
+                  .toString()
+                  .matches("(backups|regions/[^/]+/(log|snapshots|journal))/.+")
+              && Files.isRegularFile(each));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

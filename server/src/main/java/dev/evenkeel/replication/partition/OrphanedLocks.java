@@ -1,9 +1,5 @@
 package dev.evenkeel.replication.partition;
 
-import java.util.Optional;
-import java.util.Arrays;
-import java.util.TreeMap;
-import java.util.NavigableMap;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.data.codec.PartitionKeys;
@@ -13,8 +9,12 @@ import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// Resolves transaction locks in a partition that was rebuilt from the archive. No coordinator will

@@ -132,7 +132,7 @@ final class Applier implements ChosenEntry.Observer {
       ReplicaState state,
       SplitListener splitListener,
       TimeCuts cuts,
- LongConsumer digestListener) {
+      LongConsumer digestListener) {
     this.store = store;
     this.vectors = vectors;
     this.group = state.partition().group();
@@ -142,7 +142,7 @@ final class Applier implements ChosenEntry.Observer {
     this.state = state;
     this.splitListener = splitListener;
     this.cuts = cuts;
- this.digestListener = digestListener;
+    this.digestListener = digestListener;
   }
 
   /// Returns the current applied state. Thread-safe.
@@ -430,8 +430,8 @@ final class Applier implements ChosenEntry.Observer {
     }
   }
 
-  /// Notifies the listener of the cuts that the batch passes. An empty command counts as part of the
-  /// cut, so that an idle partition still has the state of its snapshot afterwards.
+  /// Notifies the listener of the cuts that the batch passes. An empty command counts as part of
+  /// the cut, so that an idle partition still has the state of its snapshot afterwards.
   private void writeAcross(List<Entry> entries, List<TimeCuts.Cut> ahead) throws IOException {
     Entry first = entries.getFirst();
     List<TimeCuts.Cut> passed = ahead.stream().filter(cut -> isAfter(first, cut)).toList();

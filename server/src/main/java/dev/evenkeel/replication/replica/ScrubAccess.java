@@ -51,7 +51,8 @@ public final class ScrubAccess {
     this.node = node;
   }
 
-  /// Called on the serial executor when a digest entry has been applied, or at one of the [TimeCuts].
+  /// Called on the serial executor when a digest entry has been applied, or at one of the
+  /// [TimeCuts].
   void onDigest(long id) {
     if (isClosed) {
       return;
@@ -60,7 +61,11 @@ public final class ScrubAccess {
       // A write that the store has rejected passes the same cut again.
       Optional.ofNullable(
               snapshots.put(
-                  id, new Snapshot(replica.progress().archived().openSnapshot(), replica.schema(), node.environment().clock().monotonicNanos())))
+                  id,
+                  new Snapshot(
+                      replica.progress().archived().openSnapshot(),
+                      replica.schema(),
+                      node.environment().clock().monotonicNanos())))
           .ifPresent(Snapshot::close);
       node.environment().tasks().after(UNCLAIMED_TIMEOUT, () -> release(id));
     } catch (IOException _) {

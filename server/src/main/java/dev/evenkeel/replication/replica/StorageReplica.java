@@ -111,7 +111,14 @@ public final class StorageReplica implements LocalReplica, LogListener {
     this.lag = new Lag(this, node);
     this.scrub = new ScrubAccess(this, node);
     this.applier =
-        new Applier(store, node.vectors(), speculative, state, lineage::onSplit, node.cuts(), scrub::onDigest);
+        new Applier(
+            store,
+            node.vectors(),
+            speculative,
+            state,
+            lineage::onSplit,
+            node.cuts(),
+            scrub::onDigest);
     this.applier.load();
     this.log = node.log().group(group, this);
     this.records = new AcceptorLog(log, environment, serial);

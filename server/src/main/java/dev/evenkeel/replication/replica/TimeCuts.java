@@ -26,7 +26,8 @@ public final class TimeCuts {
     return all.isEmpty()
         ? all
         : all.stream()
-            .filter(cut -> cut.table == state.partition().table() && state.newestCommit() <= cut.micros)
+            .filter(
+                cut -> cut.table == state.partition().table() && state.newestCommit() <= cut.micros)
             .toList();
   }
 

@@ -1,6 +1,5 @@
 package dev.evenkeel.replication.storagenode;
 
-import dev.evenkeel.replication.replica.TimeCuts;
 import dev.evenkeel.cluster.admission.GlobalAdmission;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.LivenessMessage;
@@ -29,6 +28,7 @@ import dev.evenkeel.replication.replica.PagePools;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.ReplicaJobs;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.replica.TimeCuts;
 import dev.evenkeel.replication.vector.ReplicaVectors;
 import dev.evenkeel.replication.vector.VectorMemory;
 import java.io.IOException;
@@ -202,8 +202,8 @@ public final class StorageNode implements AutoCloseable {
             support,
             setup.messenger.self(),
             setup.log.reserveBytes()),
- new TimeCuts(),
- new NodeReplicaHost(this, conditions, changes));
+        new TimeCuts(),
+        new NodeReplicaHost(this, conditions, changes));
   }
 
   private final class LifecycleCallbacks implements ReplicaLifecycle.Callbacks {

@@ -344,7 +344,7 @@ public final class ArchiveGuard {
       throw refuse(id, Standing.REJECTED, FOREIGN);
     }
     if (!isMajority(survey.count(Standing.RELOCATED))
- || (!id.isEmpty() && !isChangeConfirmed)
+        || (!id.isEmpty() && !isChangeConfirmed)
         || (!id.isEmpty() && !objects.list(ArchiveLayout.REGIONS, "").isEmpty())) {
       return false;
     }

@@ -1,9 +1,9 @@
 package dev.evenkeel.service.archive;
 
-import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.cluster.catalogue.LedgerRecord;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Prefetch;

@@ -76,7 +76,8 @@ final class AuditRound {
     promises().keySet().stream().filter(isIncluded::test).forEach(tables::add);
     for (Backup backup : context.backups().inState(Backup.State.AVAILABLE)) {
       if (backup.moment() == null
-          && ((backup.isDamaged() && !backup.isSuspect()) || isIncluded.test(backup.id().hashCode()))) {
+          && ((backup.isDamaged() && !backup.isSuspect())
+              || isIncluded.test(backup.id().hashCode()))) {
         backups.add(backup.id());
       }
     }

@@ -37,7 +37,7 @@ final class FrozenCommits {
   private long slot;
 
   private long previous;
-  
+
   private boolean isFound;
 
   private FrozenCommits(ArchiveReader reader, Partitioning table, long micros) {

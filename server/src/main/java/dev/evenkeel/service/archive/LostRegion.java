@@ -37,10 +37,10 @@ public final class LostRegion implements AutoCloseable {
     this.allowsCuts = allowsCuts;
   }
 
-  /// An archive in a data directory has none, and neither has a timeline that was abandoned at once.
+  /// An archive in a data directory has none, and neither has a timeline that was abandoned at
+  /// once.
   boolean hasCatalogue() {
-    return coverage.latest(ArchiveContext.SYSTEM) > 0
-        || coverage.lastSlot(SystemPartition.ID) > 0;
+    return coverage.latest(ArchiveContext.SYSTEM) > 0 || coverage.lastSlot(SystemPartition.ID) > 0;
   }
 
   /// Returns the catalogue at the end of its archived log.

@@ -1,12 +1,12 @@
 package dev.evenkeel.service.archive;
 
-import dev.evenkeel.platform.environment.DamagedObjectException;
-import dev.evenkeel.platform.encryption.MissingKeyException;
-import java.time.Duration;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.platform.encryption.MissingKeyException;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,8 @@ public final class SharedBackups {
     this.context = context;
   }
 
-  /// @throws UnknownUseException if the catalogue of a timeline that may list the backup cannot be read
+  /// @throws UnknownUseException if the catalogue of a timeline that may list the backup cannot be
+  ///   read
   public Use of(Backup backup) throws IOException {
     if (backup.moment() != null || backup.hasFailed()) {
       return Use.NONE;
@@ -81,7 +82,7 @@ public final class SharedBackups {
         return false;
       }
       throw new UnknownUseException(
- "timeline "
+          "timeline "
               + timeline
               + " may list backup "
               + backup.name()

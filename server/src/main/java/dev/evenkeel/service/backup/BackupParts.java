@@ -1,12 +1,12 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.engine.rpc.NodeIdentity;
-import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.task.JobMeters;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Progress;
 import dev.evenkeel.service.archive.RegionArchive;

@@ -1,7 +1,5 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.replication.replica.TimeCuts;
-import dev.evenkeel.service.transaction.LiveOutcomes;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupPositions;
@@ -16,8 +14,10 @@ import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.ScrubAccess;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.replica.TimeCuts;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.transaction.LiveOutcomes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -251,7 +251,9 @@ public final class BackupPositioner {
   }
 
   /// Returns false if the node has no snapshot at the position, and never will.
-  private boolean tryHold(Backup backup, BackupPositions positions, Position position, StorageNode node) throws IOException {
+  private boolean tryHold(
+      Backup backup, BackupPositions positions, Position position, StorageNode node)
+      throws IOException {
     @Nullable StorageReplica replica = node.replica(position.partition().group());
     if (replica == null || replica.hasFailed()) {
       return false;

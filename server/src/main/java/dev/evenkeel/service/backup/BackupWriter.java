@@ -1,6 +1,5 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.replication.partition.OrphanedLocks;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
@@ -20,6 +19,7 @@ import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.RetryCooldown;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Bugs;
+import dev.evenkeel.replication.partition.OrphanedLocks;
 import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;

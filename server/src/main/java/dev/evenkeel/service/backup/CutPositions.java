@@ -1,26 +1,26 @@
 package dev.evenkeel.service.backup;
 
-import java.util.Iterator;
-import java.util.Collection;
-import java.util.Optional;
 import dev.evenkeel.cluster.message.Transaction;
-import dev.evenkeel.replication.replica.ReplicaState;
-import dev.evenkeel.replication.partition.OrphanedLocks;
-import dev.evenkeel.replication.replica.ScrubAccess;
-import dev.evenkeel.platform.task.Parallel;
-import dev.evenkeel.data.model.PartitionSet;
-import dev.evenkeel.data.model.Partition;
-import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.data.model.BackupPositions;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.replication.replica.TimeCuts;
-import dev.evenkeel.service.transaction.LiveOutcomes;
-import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.data.model.BackupPositions;
 import dev.evenkeel.data.model.BackupPositions.Position;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.PartitionSet;
+import dev.evenkeel.platform.task.Parallel;
+import dev.evenkeel.replication.partition.OrphanedLocks;
+import dev.evenkeel.replication.replica.ReplicaState;
+import dev.evenkeel.replication.replica.ScrubAccess;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.replica.TimeCuts;
+import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.transaction.LiveOutcomes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -98,9 +98,7 @@ record CutPositions(
   /// are already ahead, as after the clock was set back.
   private long earlyMillis(Backup backup, BackupPositions positions) {
     long due =
-        Math.min(
-            positions.cutMicros() / 1_000 + 1,
-            backup.createdMillis() + SKEW_MAX.toMillis());
+        Math.min(positions.cutMicros() / 1_000 + 1, backup.createdMillis() + SKEW_MAX.toMillis());
     long early = due - context.time().wallMillis();
     return early > BackupPositions.TIMEOUT.toMillis() ? 0 : early;
   }

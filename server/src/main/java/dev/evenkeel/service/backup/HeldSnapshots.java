@@ -66,10 +66,11 @@ public final class HeldSnapshots implements AutoCloseable {
   void write(String backup, Position position, BackupParts parts) throws IOException {
     Key key = new Key(backup, position);
     @Nullable Held found =
-        locked(() -> {
-              inUse = cursors.get(key);
-              return Optional.ofNullable(inUse);
-            })
+        locked(
+                () -> {
+                  inUse = cursors.get(key);
+                  return Optional.ofNullable(inUse);
+                })
             .orElse(null);
     if (found == null) {
       return;

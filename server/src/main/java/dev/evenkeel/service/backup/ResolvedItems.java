@@ -1,20 +1,20 @@
 package dev.evenkeel.service.backup;
 
-import java.util.HashSet;
 import dev.evenkeel.cluster.message.Transaction;
-import java.util.function.Predicate;
-import java.util.Collections;
 import dev.evenkeel.data.model.BackupPositions.Position;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.replication.partition.OrphanedLocks;
 import dev.evenkeel.replication.replica.ArchivedLog;
-import dev.evenkeel.engine.storage.Lookup;
-import dev.evenkeel.engine.storage.Cursor;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A partition's items at a position, with the locked writes of the transactions that had committed

@@ -1,6 +1,5 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.service.archive.SharedBackups;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.model.ApiException;
@@ -18,6 +17,7 @@ import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
 import dev.evenkeel.service.archive.RegionArchive;
+import dev.evenkeel.service.archive.SharedBackups;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

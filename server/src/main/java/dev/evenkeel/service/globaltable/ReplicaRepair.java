@@ -1,6 +1,5 @@
 package dev.evenkeel.service.globaltable;
 
-import org.jspecify.annotations.Nullable;
 import dev.evenkeel.cluster.message.VersionPage;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Compares the versions of all replicas in key order, and rewrites each damaged item from one
 /// region's copy. It does not depend on the findings of passes, whose number is limited. Blocks.
@@ -47,7 +47,8 @@ public final class ReplicaRepair {
   }
 
   /// @param source null to count the damaged items without changing them
-  Result run(GlobalDefinition.@Nullable Replica source, Bytes from) throws IOException, InterruptedException {
+  Result run(GlobalDefinition.@Nullable Replica source, Bytes from)
+      throws IOException, InterruptedException {
     long started = region.time().monotonicNanos();
     long damaged = 0;
     Bytes next = from;

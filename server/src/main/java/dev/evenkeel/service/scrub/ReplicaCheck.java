@@ -1,6 +1,5 @@
 package dev.evenkeel.service.scrub;
 
-import java.util.Set;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.message.ScrubMessage;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;

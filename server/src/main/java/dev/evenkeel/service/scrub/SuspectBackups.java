@@ -1,7 +1,7 @@
 package dev.evenkeel.service.scrub;
 
-import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package dev.evenkeel.service.transaction;
 
 import dev.evenkeel.cluster.message.Transaction;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -22,7 +22,8 @@ public final class LiveOutcomes {
   /// @throws IOException if the ledger is unavailable
   public boolean isCommittedBy(long micros, Transaction transaction) throws IOException {
     return switch (ledger.read(transaction.ledgerKey())) {
-      case Ledger.Found.Entry(var entry) -> entry != null && LedgerOutcome.isCommittedBy(micros, transaction, entry);
+      case Ledger.Found.Entry(var entry) ->
+          entry != null && LedgerOutcome.isCommittedBy(micros, transaction, entry);
       case Ledger.Found.Failed(var reason) ->
           throw new IOException("cannot read the transaction ledger: " + reason);
     };

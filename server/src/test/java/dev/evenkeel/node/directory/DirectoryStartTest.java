@@ -102,6 +102,7 @@ class DirectoryStartTest {
   }
 
   private static Settings node(Path data, String settings) throws Exception {
-    return SettingsFixture.of(data, ("node=1 previous-archive=file:/original " + settings).split(" "));
+    return SettingsFixture.of(
+        data, ("node=1 previous-archive=file:/original " + settings).split(" "));
   }
 }

@@ -133,7 +133,10 @@ class GroupRecoveryTest {
             store,
             new ReplicaVectors(store),
             new SpeculativeState(store),
-            ReplicaState.first(PARENT, MEMBERS), _ -> {}, new TimeCuts(), _ -> {});
+            ReplicaState.first(PARENT, MEMBERS),
+            _ -> {},
+            new TimeCuts(),
+            _ -> {});
     applier.choose(entry);
     applier.apply();
   }

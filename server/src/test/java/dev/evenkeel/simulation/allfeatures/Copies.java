@@ -1,9 +1,9 @@
 package dev.evenkeel.simulation.allfeatures;
 
-import dev.evenkeel.data.model.Feature;
 import static dev.evenkeel.simulation.control.Calls.time;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;

@@ -283,7 +283,8 @@ class ArchiveBugsTest extends MutantSuite {
                 "service/backup/CutPositions.java",
                 "outcomes.isCommittedBy(cut.micros(), each)",
                 "outcomes.isCommittedBy(0, each)")
-            .caughtBy("WholeBackupTest.backupsDuringTransactionsAreWhole", "halves of transactions"),
+            .caughtBy(
+                "WholeBackupTest.backupsDuringTransactionsAreWhole", "halves of transactions"),
         mutant("a former leader changes a backup")
             .patch(
                 "service/backup/BackupPositioner.java", "areFixed(backup, taken.values())", "false")

@@ -178,7 +178,8 @@ class LatestStateTest {
     assertThat(next.once("RestoreRegion", request.formatted(skipped)).body())
         .contains("ValidationException", "clock was ahead, and skipped from");
 
-    // Once that time has passed, the jump cannot be told from a period in which the region was down.
+    // Once that time has passed, the jump cannot be told from a period in which the region was
+    // down.
     next.region.clockError(3 * HOUR_MICROS);
     assertThat(next.ok("RestoreRegion", request.formatted(skipped)).body())
         .containsPattern("\"problems\":.*clock skipped from");

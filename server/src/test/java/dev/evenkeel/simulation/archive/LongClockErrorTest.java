@@ -1,12 +1,12 @@
 package dev.evenkeel.simulation.archive;
 
-import java.time.Duration;
-import dev.evenkeel.simulation.control.Calls;
-import dev.evenkeel.simulation.Silence;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

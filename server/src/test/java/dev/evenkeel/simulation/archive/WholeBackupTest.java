@@ -1,11 +1,11 @@
 package dev.evenkeel.simulation.archive;
 
-import dev.evenkeel.simulation.ClientResponse;
-import java.util.ArrayList;
-import dev.evenkeel.simulation.control.Calls;
-import dev.evenkeel.simulation.Silence;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.control.Calls;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;

@@ -1,19 +1,12 @@
 package dev.evenkeel.simulation.control;
 
-import java.util.SplittableRandom;
-import java.util.HashMap;
-import java.util.Map;
-import dev.evenkeel.simulation.scrub.ScrubbedRegion;
-import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.cluster.catalogue.SystemPartition;
-import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.data.model.BackupSchedule;
-import dev.evenkeel.cluster.catalogue.ScheduleStore;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.encryption.TestKeys;
@@ -22,14 +15,18 @@ import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedClock;
 import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.fault.ObservedObjects;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.simulation.scrub.ScrubbedRegion;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -153,11 +150,11 @@ class ExpiredDataTest {
     takeThreeBackups();
     ClientResponse changed = schedule("rate(1 day)", 59);
     assertThat(Calls.members(changed, "name")).containsExactly("daily", "daily-2", "daily-1");
-    
+
     assertThat(ExpiredData.ids(expired.list(), "backup daily")).hasSize(2);
     calls.sleep(WAIT - 10 * SECOND);
     assertThat(schedule("rate(1 day)", Duration.ofDays(31).toSeconds()).body())
-        .contains( "\"expired\":[]");
+        .contains("\"expired\":[]");
     calls.sleep(2 * WAIT);
     assertThat(backups(calls)).containsExactly("daily-1", "daily-2", "daily-3");
     assertThat(ExpiredData.ids(expired.list(), "backup daily")).isEmpty();
@@ -182,10 +179,12 @@ class ExpiredDataTest {
     takeThreeBackups();
 
     calls.region.expectFindings();
-    byte[] key = StoredKeys.item(SystemPartition.ID, new AttributeValue.S("backup-schedule/daily"), null);
+    byte[] key =
+        StoredKeys.item(SystemPartition.ID, new AttributeValue.S("backup-schedule/daily"), null);
     for (ZonedNode node : calls.region.nodes()) {
       Map<String, AttributeValue> stored =
-          new HashMap<>(BinaryItem.parse(Objects.requireNonNull(node.machine().store().get(key))).toMap());
+          new HashMap<>(
+              BinaryItem.parse(Objects.requireNonNull(node.machine().store().get(key))).toMap());
       stored.put("keep", AttributeValue.N.of(360));
       ScrubbedRegion.set(node, key, BinaryItem.of(stored).bytes());
     }
@@ -195,7 +194,8 @@ class ExpiredDataTest {
     calls.sleep(2 * WAIT);
     assertThat(backups(calls)).containsExactly("daily-1", "daily-2", "daily-3");
     assertThat(calls.ok("ListAlarms", "{}").body()).contains("schedule daily is ambiguous");
-    assertThat(new Administration(calls, new SplittableRandom(1)).status()).contains("backup schedule daily", "--keep 6mo");
+    assertThat(new Administration(calls, new SplittableRandom(1)).status())
+        .contains("backup schedule daily", "--keep 6mo");
   }
 
   @Test

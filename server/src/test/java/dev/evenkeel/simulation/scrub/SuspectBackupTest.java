@@ -1,12 +1,12 @@
 package dev.evenkeel.simulation.scrub;
 
-import java.util.List;
-import dev.evenkeel.simulation.control.Calls;
-import dev.evenkeel.simulation.Silence;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

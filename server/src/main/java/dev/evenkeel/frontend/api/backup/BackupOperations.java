@@ -1,7 +1,5 @@
 package dev.evenkeel.frontend.api.backup;
 
-import java.time.Duration;
-import java.util.function.ToLongFunction;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
@@ -13,10 +11,12 @@ import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +33,8 @@ public final class BackupOperations {
   /// @param windows returns the recovery window of a table with point-in-time recovery; blocks
   ///   briefly
   /// @param latest returns null until the cluster version allows cuts; blocks
-  /// @param leaderMicros returns a commit time after those of all acknowledged writes, or 0 until the
-  ///   cluster version allows a backup at one commit time; blocks
+  /// @param leaderMicros returns a commit time after those of all acknowledged writes, or 0 until
+  ///   the cluster version allows a backup at one commit time; blocks
   /// @param catalogueLag returns how long a storage node may wait before it reads a change of the
   ///   catalogue
   public record Archive(
@@ -46,8 +46,8 @@ public final class BackupOperations {
       RetentionLimits retention,
       Function<Table, RecoveryWindow> windows,
       Supplier<@Nullable Latest> latest,
- ToLongFunction<Table> leaderMicros,
- Supplier<Duration> catalogueLag) {
+      ToLongFunction<Table> leaderMicros,
+      Supplier<Duration> catalogueLag) {
     public Backup.Moment at(long micros) {
       return Backup.Moment.of(timeline.get(), ledger.get(), micros);
     }

@@ -1,7 +1,5 @@
 package dev.evenkeel.frontend.api.backup;
 
-import java.util.concurrent.TimeUnit;
-import java.util.List;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
@@ -21,7 +19,9 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Environment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,8 @@ final class CreateBackup implements Operation.Blocking {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
   /// With more partitions than a new table can have, the response is sent after this time at the
-  /// latest, before SDKs time out. Without a cut, the backup's creation time then continues to advance.
+  /// latest, before SDKs time out. Without a cut, the backup's creation time then continues to
+  /// advance.
   private static final Duration LARGE_TABLE_TIMEOUT = Duration.ofSeconds(20);
 
   /// How far a backup's cut is in the future. Every replica must receive the cut before it gets

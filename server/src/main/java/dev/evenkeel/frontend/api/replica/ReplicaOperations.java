@@ -37,9 +37,11 @@ public record ReplicaOperations(GlobalTables tables) {
 
   private static final Structure.Builder REPAIR = Structure.of("RepairReplicasInput");
   private static final Member<String> REPAIRED = REPAIR.required("TableName", NAME);
+
   /// Without it, the operation only counts. An earlier release rejects such a request, whereas it
   /// would ignore a member for a dry run.
   private static final Member<String> FROM = REPAIR.optional("From", NAME);
+
   private static final Member<String> NEXT_TOKEN =
       REPAIR.optional("NextToken", Shape.string(0, 16_384));
   private static final Structure REPAIR_INPUT = REPAIR.build();
@@ -120,8 +122,7 @@ public record ReplicaOperations(GlobalTables tables) {
     GlobalDefinition.@Nullable Replica source =
         region == null ? null : global.definition().find(region);
     if (region != null && source == null) {
-      throw ApiException.validation(
-          "Table " + table.name() + " has no replica in " + region);
+      throw ApiException.validation("Table " + table.name() + " has no replica in " + region);
     }
     Bytes from = position(request.get(NEXT_TOKEN, ""));
     ReplicaRepair.Result result =

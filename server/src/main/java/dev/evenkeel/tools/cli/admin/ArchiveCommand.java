@@ -112,12 +112,14 @@ public final class ArchiveCommand {
   @Command(
       name = "verify",
       description = "Read every object that a restore may need, and report any damage.",
-      footer = {"", "The exit status is 1 if there is a finding, or a node cannot archive. " + CONTINUES})
+      footer = {
+        "",
+        "The exit status is 1 if there is a finding, or a node cannot archive. " + CONTINUES
+      })
   private static final class Verify extends ClientCommand {
     @Option(
         names = "--strict",
-        description =
-            "Do not wait for the audit if the archive has a problem, such as an outage.")
+        description = "Do not wait for the audit if the archive has a problem, such as an outage.")
     private boolean strict;
 
     Verify(CommandContext context) {
@@ -144,9 +146,7 @@ public final class ArchiveCommand {
         print(
             "the archive needs attention, and may be missing recent writes; see 'evenkeel status'");
       }
-      return findings.isEmpty() && !result.hasWarnings
-          ? ExitCodes.OK
-          : ExitCodes.FAILURE;
+      return findings.isEmpty() && !result.hasWarnings ? ExitCodes.OK : ExitCodes.FAILURE;
     }
   }
 

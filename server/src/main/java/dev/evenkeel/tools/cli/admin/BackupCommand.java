@@ -72,7 +72,7 @@ public final class BackupCommand {
           (more > 0 ? "and " + more + " older ones\n" : "")
               + "These backups are deleted after a day, unless you lengthen --keep or they are kept with 'evenkeel archive keep ID'.");
     }
-    
+
     return status;
   }
 
@@ -170,7 +170,8 @@ public final class BackupCommand {
       if (isConfirmed) {
         request.addAll(List.of("Confirmed", true));
       }
-      return showChange(ClusterClient.of(client).read("PutBackupSchedule", request.toArray()), this);
+      return showChange(
+          ClusterClient.of(client).read("PutBackupSchedule", request.toArray()), this);
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.evenkeel.tools.cli.admin;
 
-import java.util.List;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
@@ -12,6 +11,7 @@ import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -312,7 +312,14 @@ public final class ReplicasCommand extends ReplicaCommand {
         Fields response =
             isConfirmed
                 ? callTyped(
-                    client, "RepairReplicas", "TableName", table(), "From", from, "NextToken", token)
+                    client,
+                    "RepairReplicas",
+                    "TableName",
+                    table(),
+                    "From",
+                    from,
+                    "NextToken",
+                    token)
                 : callTyped(client, "RepairReplicas", "TableName", table(), "NextToken", token);
         count += response.number(isConfirmed ? "rewritten" : "damaged");
         token = response.text("nextToken");
