@@ -95,6 +95,7 @@ test('imports a CSV file from a spreadsheet', { skip }, async () => {
   const text = 'Cities of 2026;;\r\ncountry;city;people\r\nFR;Brest;139456\r\nIE;Cork;222333\r\n';
   await page.locator('input[type=file]').setInputFiles(
     { name: 'cities.csv', mimeType: 'text/csv', buffer: Buffer.from(`\uFEFF${text}`, 'utf16le') });
+  await page.getByLabel('Encoding').selectOption('UTF-16');
   await page.getByText('CSV with semicolons, 1 row above the header').waitFor();
   await inspect(page, 'import');
   await button('Import').click();

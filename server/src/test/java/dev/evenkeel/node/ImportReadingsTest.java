@@ -62,6 +62,7 @@ class ImportReadingsTest extends NodeCommands {
           k,v / a,9.90 / b,5 / c,5.00 / d,1.5 | {'k':'a','v':9.9} {'k':'b','v':5} {'k':'c','v':5} {'k':'d','v':1.5}
           k,v / a,12 / b,12a / c,N/A | {'k':'a','v':'12'} {'k':'b','v':'12a'} {'k':'c','v':'N/A'}
           k,v / a,5 / k,v / b,6 / \uFEFFk,v | {'k':'a','v':5} {'k':'b','v':6}
+          k, v / a, Porto / b,'Faro, Sul' | {'k':'a','v':'Porto'} {'k':'b','v':'Faro, Sul'}
           k,,v / a,,Porto | {'k':'a','v':'Porto'}
           k,v,w / a,1 / b,2,x | {'k':'a','v':1} {'k':'b','v':2,'w':'x'}
           {'k':'a','price':5,'sizes':{'S':'sold out'}} | {'k':'a','price':5,'sizes':{'M':{'S':{'S':'sold out'}}}}

@@ -136,15 +136,16 @@ public final class CsvReader implements Closeable {
     text.close();
   }
 
-  /// Whether every delimiter in the first lines is followed by a space.
+  /// Whether every delimiter in the first lines is followed by a space, except before quotes.
   public static boolean isSpaced(String beginning, char delimiter) {
     String lines =
         beginning
             .lines()
             .limit(20)
-            .map(line -> line.replaceAll("\"[^\"]*\"", ""))
+            .map(line -> line.replaceAll("\"[^\"]*\"", "\""))
             .collect(Collectors.joining("\n"));
     String spaced = delimiter + " ";
-    return lines.contains(spaced) && lines.replace(spaced, "").indexOf(delimiter) < 0;
+    return lines.contains(spaced)
+        && lines.replace(spaced, "").replace(delimiter + "\"", "").indexOf(delimiter) < 0;
   }
 }

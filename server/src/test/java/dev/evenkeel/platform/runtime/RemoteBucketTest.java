@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.Bucket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,8 +25,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 
 /// Downloads from a server whose connections break.
 class RemoteBucketTest {
@@ -123,5 +131,29 @@ class RemoteBucketTest {
       assertThat(in.read()).isZero();
     }
     assertThat(sent.get(30, TimeUnit.SECONDS)).isLessThan(size / 10);
+  }
+
+  @Test
+  void aSessionThatIsRenewedInTheCredentialsFileIsReadAgain(@TempDir Path home) throws Exception {
+    String profile = "[renewed]\naws_access_key_id=id\naws_secret_access_key=s\naws_session_token=";
+    Path file = Files.writeString(home.resolve("credentials"), profile + "old");
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+    System.setProperty("aws.sharedCredentialsFile", file.toString());
+    try (ProfileCredentialsProvider keys = AssumedRole.keysOf("renewed")) {
+      assertThat(token(keys)).isEqualTo("old");
+      Await.until(
+          Duration.ofSeconds(10),
+          "the new token is read",
+          () -> {
+            Files.writeString(file, profile + "new");
+            return token(keys).equals("new");
+          });
+    } finally {
+      System.clearProperty("aws.sharedCredentialsFile");
+    }
+  }
+
+  private static String token(ProfileCredentialsProvider keys) {
+    return ((AwsSessionCredentials) keys.resolveCredentials()).sessionToken();
   }
 }
