@@ -25,6 +25,8 @@ class FullArchiveTest {
   @Test
   void restoresNeedNoSpace() {
     String backup = region.backUp();
+    // The latest state includes the log entry of the backup.
+    calls.sleep(5 * SECOND);
     fill();
 
     region.assertRestoresLatest("latest");
