@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.archive;
 
+import dev.evenkeel.simulation.ClientResponse;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,8 +36,13 @@ class LongClockErrorTest {
     calls.sleep(130 * SECOND);
     calls.stopRegion();
     region.archive.objects.delete(region.archive.names("/gaps/7fff"));
+    calls.startRegion();
 
-    assertThat(region.replace().once("RestoreRegion", "{'At':%d}".formatted(start + 100)).body())
-        .contains("a clock was set back");
+    calls.ok("RestoreTableToPointInTime", Calls.asOf("tab", "hidden", start + 100));
+
+    ClientResponse ended =
+        calls.until("DescribeTable", Calls.named("hidden"), each -> !each.body().contains("CREATING"));
+    assertThat(ended.body()).doesNotContain("\"TableStatus\":\"ACTIVE\"");
+    calls.untilOk("ListJobs", "{}", "a clock was set back");
   }
 }

@@ -50,7 +50,10 @@ class WholeBackupTest {
 
   @Test
   void backupsDuringTransactionsAreWhole() {
-    assertWhole(backUpDuringTransactions(3));
+    // Each partition then applies its part of a transaction at another time.
+    calls.region.nodes().forEach(node -> calls.region.network().slow(node.number(), 40 * Calls.MILLI));
+
+    assertWhole(backUpDuringTransactions(8));
   }
 
   @Test
