@@ -1,9 +1,9 @@
 package dev.evenkeel.simulation.archive;
 
-import dev.evenkeel.simulation.ClientResponse;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
@@ -41,7 +41,8 @@ class LongClockErrorTest {
     calls.ok("RestoreTableToPointInTime", Calls.asOf("tab", "hidden", start + 100));
 
     ClientResponse ended =
-        calls.until("DescribeTable", Calls.named("hidden"), each -> !each.body().contains("CREATING"));
+        calls.until(
+            "DescribeTable", Calls.named("hidden"), each -> !each.body().contains("CREATING"));
     assertThat(ended.body()).doesNotContain("\"TableStatus\":\"ACTIVE\"");
     calls.untilOk("ListJobs", "{}", "a clock was set back");
   }

@@ -51,7 +51,10 @@ class WholeBackupTest {
   @Test
   void backupsDuringTransactionsAreWhole() {
     // Each partition then applies its part of a transaction at another time.
-    calls.region.nodes().forEach(node -> calls.region.network().slow(node.number(), 40 * Calls.MILLI));
+    calls
+        .region
+        .nodes()
+        .forEach(node -> calls.region.network().slow(node.number(), 40 * Calls.MILLI));
 
     assertWhole(backUpDuringTransactions(8));
   }
