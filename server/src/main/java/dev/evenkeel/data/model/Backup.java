@@ -98,7 +98,7 @@ public record Backup(
     public static String name(Partition partition, int node, int nonce) {
       return partition.group()
           + "-"
-          + Long.toHexString((long) node << Integer.SIZE | Integer.toUnsignedLong(nonce));
+          + Long.toHexString(((long) node << Integer.SIZE) | Integer.toUnsignedLong(nonce));
     }
 
     /// Returns the number of the node whose replica had the items, or 0 if that is unknown.
