@@ -11,6 +11,7 @@ import dev.evenkeel.tools.stream.HttpStream;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +69,7 @@ class MigrateCommandTest extends MigrationFixture {
             "PutResourcePolicy",
             object(
                     "ResourceArn",
-                    arn(source).get("ResourceArn"),
+                    Objects.requireNonNull(arn(source).get("ResourceArn")),
                     "Policy",
                     policy.replace('\'', '"'))
                 .values());

@@ -148,7 +148,7 @@ public final class AdmittedTransactions {
         List<Reason> reasons =
             new ArrayList<>(Collections.nCopies(tables.size(), Reason.None.INSTANCE));
         reasons.set(i, Reason.Conflict.INSTANCE);
-        return reasons;
+        return List.copyOf(reasons);
       }
     }
     return List.of();

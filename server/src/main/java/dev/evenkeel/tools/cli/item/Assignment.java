@@ -2,7 +2,6 @@ package dev.evenkeel.tools.cli.item;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.AttributeValue.Type;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.cli.shell.KeyArguments;
 import dev.evenkeel.tools.client.DynamoJson;
@@ -46,7 +45,7 @@ record Assignment(String path, String text) {
   }
 
   /// @param current the type of the value that is replaced, if any
-  AttributeValue value(TableShape table, @Nullable Type current)
+  AttributeValue value(TableShape table, AttributeValue.@Nullable Type current)
       throws CommandException, SyntaxException {
     if (looksLikeJson(text)) {
       AttributeValue json = JsonText.parse(text);
@@ -56,7 +55,7 @@ record Assignment(String path, String text) {
     }
     // Only a name in backticks can be that of an index key and also contain a dot or a bracket.
     String name = path.matches(NAME + "|`[^`]+`") ? path.replace("`", "") : "";
-    Type keyType = table.types().get(name);
+    AttributeValue.Type keyType = table.types().get(name);
     if (keyType != null) {
       return KeyArguments.value(name, keyType, text);
     }
@@ -70,11 +69,14 @@ record Assignment(String path, String text) {
     };
   }
 
-  private static boolean isSet(@Nullable Type type) {
-    return type == Type.SS || type == Type.NS || type == Type.BS;
+  private static boolean isSet(AttributeValue.@Nullable Type type) {
+    return type == AttributeValue.Type.SS
+        || type == AttributeValue.Type.NS
+        || type == AttributeValue.Type.BS;
   }
 
-  private static @Nullable AttributeValue set(@Nullable Type type, List<AttributeValue> elements) {
+  private static @Nullable AttributeValue set(
+      AttributeValue.@Nullable Type type, List<AttributeValue> elements) {
     List<AttributeValue> texts =
         elements.stream()
             .map(each ->
@@ -83,7 +85,8 @@ record Assignment(String path, String text) {
     return DynamoJson.value(JsonText.object(String.valueOf(type), new AttributeValue.L(texts)));
   }
 
-  private AttributeValue keeping(@Nullable Type current, @Nullable AttributeValue value)
+  private AttributeValue keeping(
+      AttributeValue.@Nullable Type current, @Nullable AttributeValue value)
       throws CommandException, SyntaxException {
     if (value == null || value.type() != current) {
       throw CommandException.usage(
