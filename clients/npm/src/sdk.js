@@ -1,7 +1,24 @@
 // The environment variables of the AWS SDK.
 /** @import { Service } from '../types/index.js' */
+const { subscribe, unsubscribe } = require('node:diagnostics_channel');
 
+const REQUESTS = 'http.client.request.created';
+// The host names of DynamoDB and its streams in all of AWS's partitions, including those of accounts and VPC endpoints.
+const AWS_HOST = /(^|[.-])(dynamodb|ddb)(-fips)?\.[a-z]+(-[a-z]+)+-\d+\./;
 const SERVICES = ['application-auto-scaling', 'iam', 'kms', 'lambda', 'sts'];
+
+/**
+ * A client misses the variables if its SDK is old, if it ignores them, or if a test has cleared them.
+ * @param {unknown} message
+ */
+function rejectAws(message) {
+  const { request } = /** @type {{ request: import('node:http').ClientRequest }} */ (message);
+  if (AWS_HOST.test(request.host)) {
+    request.destroy(
+      new Error(`Evenkeel blocked a request to ${request.host}; give the client the endpoint of the test's server`),
+    );
+  }
+}
 
 /**
  * Points the SDK at a server.
@@ -17,6 +34,8 @@ function configureSdk(endpoint, services = [], variables = process.env) {
   for (const service of ['dynamodb', 'dynamodb-streams', ...services]) {
     variables[`AWS_ENDPOINT_URL_${service.toUpperCase().replaceAll('-', '_')}`] = endpoint;
   }
+  unsubscribe(REQUESTS, rejectAws);
+  subscribe(REQUESTS, rejectAws);
   // A profile would take precedence over the credentials below.
   delete variables.AWS_PROFILE;
   delete variables.AWS_SESSION_TOKEN;

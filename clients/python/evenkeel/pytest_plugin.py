@@ -2,23 +2,34 @@
 
 from __future__ import annotations
 
+import importlib
 import os
+import re
 import warnings
 from collections.abc import Generator
 from typing import Any
+from urllib.parse import urlsplit
 
 import pytest
 from evenkeel import EvenkeelError, EvenkeelWarning, Server, start
 from evenkeel._controls import warn
+from evenkeel._discovery import uses_fixtures
 
 _SERVICES = ("application-auto-scaling", "iam", "kms", "lambda", "sts")
 _SETTINGS = ("evenkeel", "evenkeel_init", "evenkeel_args", "evenkeel_services")
+# The host names of DynamoDB and its streams in all of AWS's partitions, including those of accounts and VPC endpoints.
+_AWS_HOST = re.compile(r"(^|[.-])(dynamodb|ddb)(-fips)?\.[a-z]+(-[a-z]+)+-\d+\.")
+_UNDETECTED = (
+    "the project's code was loaded before Evenkeel could redirect the AWS SDK, so its tests could reach AWS;"
+    " add 'evenkeel = true' to pytest's configuration"
+)
+_IS_DECIDED = pytest.StashKey[bool]()
 _servers: dict[pytest.Config, Server] = {}
 _start_warnings: dict[pytest.Config, list[str]] = {}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addini("evenkeel", "start Evenkeel before the project's code loads; any other setting does too", type="bool")
+    parser.addini("evenkeel", "start Evenkeel even if no test file names its fixtures", type="bool")
     parser.addini("evenkeel_init", "paths of the initial tables and items, one per line", type="linelist")
     parser.addini("evenkeel_args", "more arguments for 'evenkeel start'", type="args")
     parser.addini("evenkeel_services", f"other APIs to send to Evenkeel: {', '.join(_SERVICES)}", type="args")
@@ -32,17 +43,25 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    if any(config.getini(name) for name in _SETTINGS):
+    if _IS_DECIDED in config.stash:
+        return
+    config.stash[_IS_DECIDED] = True
+    if any(config.getini(name) for name in _SETTINGS) or uses_fixtures(config):
         try:
-            _server(config)
+            _start(config)
         except EvenkeelError as error:
             raise pytest.UsageError(str(error)) from None
 
 
-def _server(config: pytest.Config) -> Server:
-    """Returns the session's server. The first call starts it, and points the AWS SDK at it."""
-    if config in _servers:
-        return _servers[config]
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Fails a test that gets the fixture from another module, before any of its other fixtures can reach AWS."""
+    if item.config not in _servers and "evenkeel_server" in getattr(item, "fixturenames", ()):
+        pytest.fail(_UNDETECTED, pytrace=False)
+
+
+def _start(config: pytest.Config) -> None:
+    """Starts the session's server, and points the AWS SDK at it."""
     services = config.getini("evenkeel_services")
     if unknown := [name for name in services if name not in _SERVICES]:
         raise EvenkeelError(f"unknown service '{unknown[0]}' in evenkeel_services; use {', '.join(_SERVICES)}")
@@ -62,7 +81,28 @@ def _server(config: pytest.Config) -> Server:
     patch.setenv("AWS_ACCESS_KEY_ID", "any")
     patch.setenv("AWS_SECRET_ACCESS_KEY", "any")
     patch.delenv("AWS_SESSION_TOKEN", raising=False)
-    return server
+    _redirect_botocore(patch, server.endpoint)
+
+
+def _redirect_botocore(patch: pytest.MonkeyPatch, endpoint: str) -> None:
+    """A client misses the variables if its boto3 is old, if it ignores them, or if a test has cleared them."""
+    try:
+        requests = importlib.import_module("botocore.awsrequest").AWSRequest
+    except ImportError:
+        return
+    prepare = requests.prepare
+    # A botocore without the variables sends the requests for the region "local" to this address.
+    has_variables = hasattr(importlib.import_module("botocore.configprovider"), "ConfiguredEndpointProvider")
+    local = None if has_variables else "http://localhost:8000/"
+
+    def redirected(request: Any) -> Any:
+        prepared = prepare(request)
+        is_default = prepared.url == local or _AWS_HOST.search(urlsplit(prepared.url).hostname or "")
+        if is_default and "X-Amz-Target" in prepared.headers:
+            prepared.url = f"{endpoint}/"
+        return prepared
+
+    patch.setattr(requests, "prepare", redirected)
 
 
 def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
@@ -94,7 +134,9 @@ def _evenkeel_warnings(pytestconfig: pytest.Config) -> Generator[None]:
 @pytest.fixture(scope="session")
 def evenkeel_server(pytestconfig: pytest.Config) -> Server:
     """Returns the session's server."""
-    return _server(pytestconfig)
+    if pytestconfig not in _servers:
+        pytest.fail(_UNDETECTED, pytrace=False)
+    return _servers[pytestconfig]
 
 
 @pytest.fixture

@@ -4,12 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.evenkeel.testing.EvenkeelExtension;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
@@ -18,18 +14,7 @@ class PlacesTest {
   static final EvenkeelExtension evenkeel =
       EvenkeelExtension.withFreshTables().withOptions("--init", "src/test/tables");
 
-  DynamoDbClient dynamodb;
-
-  @BeforeEach
-  void connect() {
-    dynamodb =
-        DynamoDbClient.builder()
-            .endpointOverride(evenkeel.endpoint())
-            .region(Region.of("local"))
-            .credentialsProvider(
-                StaticCredentialsProvider.create(AwsBasicCredentials.create("any", "any")))
-            .build();
-  }
+  static final DynamoDbClient dynamodb = DynamoDbClient.create();
 
   @Test
   void placeIsFound() {

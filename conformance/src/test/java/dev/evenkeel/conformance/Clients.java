@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.waiters.WaiterOverrideConfiguration;
 import software.amazon.awssdk.enhanced.dynamodb.DynamoDbEnhancedClient;
@@ -50,7 +50,7 @@ public final class Clients {
   public static AwsCredentialsProvider credentials() {
     return System.getenv("AWS_ACCESS_KEY_ID") == null
         ? StaticCredentialsProvider.create(AwsBasicCredentials.create("any", "any"))
-        : DefaultCredentialsProvider.builder().build();
+        : EnvironmentVariableCredentialsProvider.create();
   }
 
   /// Returns a waiter that polls often. The default one polls every 20 seconds.

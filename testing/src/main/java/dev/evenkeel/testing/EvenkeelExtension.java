@@ -1,5 +1,6 @@
 package dev.evenkeel.testing;
 
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,8 +22,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 ///
 ///   @Test
 ///   void placeIsFound() {
-///     DynamoDbClient.builder().endpointOverride(evenkeel.endpoint())…
+///     DynamoDbClient.create().getItem(…
 /// ```
+///
+/// Once a JVM has created an extension, the AWS SDK sends its requests for DynamoDB to the running
+/// test's server, and never to AWS.
 ///
 /// Alternatively, use `@ExtendWith(EvenkeelExtension.class)` and declare a parameter of type
 /// [Evenkeel].
@@ -30,7 +34,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// With [#withFreshTables], each test starts with only the initial tables on a server that it has
 /// to itself. Tests can run in parallel in either mode.
 public final class EvenkeelExtension
-    implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
+    implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(EvenkeelExtension.class);
 
   /// The server of the test that is running on this thread or that started it; null outside such a
@@ -47,6 +51,7 @@ public final class EvenkeelExtension
   }
 
   private EvenkeelExtension(boolean isFresh, List<String> options) {
+    Redirection.turnOn();
     this.servers = Servers.with(options);
     this.isFresh = isFresh;
   }
@@ -88,8 +93,13 @@ public final class EvenkeelExtension
   @Override
   public void beforeAll(ExtensionContext context) {
     if (!isFresh) {
-      servers.shared();
+      Redirection.begin(List.of(this, context), endpoint());
     }
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    Redirection.end(List.of(this, context));
   }
 
   @Override
@@ -99,10 +109,12 @@ public final class EvenkeelExtension
       context.getStore(NAMESPACE).put(this, server);
       OWN.set(server);
     }
+    Redirection.begin(List.of(this, context), endpoint());
   }
 
   @Override
   public void afterEach(ExtensionContext context) {
+    Redirection.end(List.of(this, context));
     @Nullable Server server = context.getStore(NAMESPACE).remove(this, Server.class);
     if (server != null) {
       report(server, context);

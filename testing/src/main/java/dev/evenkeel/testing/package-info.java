@@ -9,7 +9,10 @@
 /// Each server runs in a separate process, so none of its classes or libraries are on the test
 /// class path. It exits with the JVM that started it, even if that JVM is killed.
 ///
-/// This module depends only on the JUnit API.
+/// If the AWS SDK is on the class path, it loads [SdkInterceptor] into every client. [Redirection]
+/// then sends the requests for DynamoDB to the running test's server.
+///
+/// This module requires only the JUnit API.
 @NullMarked
 package dev.evenkeel.testing;
 
