@@ -21,13 +21,13 @@ spec:
       containers:
         - {{ include "evenkeel.container" $canary | indent 10 | trim }}
             {{- include "evenkeel.clientEnv" (list . false) | nindent 12 }}
+            {{- range $key, $value := pick .Values.settings "alertmanager" "alarm-webhook" }}
+            - {name: {{ printf "EVENKEEL_%s" ($key | replace "-" "_" | upper) }}, value: {{ $value | quote }}}
+            {{- end }}
           args:
             - canary
             - --name=service
             - --zone=$(EVENKEEL_ZONE)
-            {{- range $key, $value := pick .Values.settings "alertmanager" "alarm-webhook" }}
-            - {{ printf "--%s=%s" $key $value | quote }}
-            {{- end }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             {{- if $hasCa }}

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The settings that determine who can use a server, and how its use is recorded.
 ///
-/// @param allowsAnonymous whether a server without access keys may listen on a non-loopback address
+/// @param allowsAnonymous whether a server without access keys accepts any credentials even if it
+///   has had keys, or on a non-loopback address
 /// @param initialKey the key to add if the cluster has never had one, or null for none
 /// @param monitoringKey the key to add with the `monitoring` policy, or null for none
 /// @param isMonitoringPrivate whether `/status` and `/metrics` require an access key

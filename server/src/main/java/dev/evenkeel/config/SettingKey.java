@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The definition of one setting. Its flag, environment variable, configuration file entry and help
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
 /// @param help the help text, in which `{default}` stands for the default
 public record SettingKey<T>(
     Kind kind, String name, String label, String defaultValue, Parser<T> parser, String help) {
+  private static final Pattern URL_WITH_CREDENTIALS = Pattern.compile("://[^/?#]*@");
+
   /// How a setting is written.
   public enum Kind {
     /// A value that must not be empty.
@@ -36,6 +39,22 @@ public record SettingKey<T>(
 
   public SettingKey {
     help = help.replace("{default}", defaultValue);
+  }
+
+  /// Whether every value is a secret, so that the setting has no flag.
+  public boolean isSecret() {
+    return label.equals("SECRET");
+  }
+
+  /// Rejects a flag whose value is or contains a secret.
+  public void requireNoSecretIn(String flagValue) throws CommandException {
+    if (isSecret() || (label.contains("URL") && URL_WITH_CREDENTIALS.matcher(flagValue).find())) {
+      throw CommandException.usage(
+          flag()
+              + " would show a secret to every user in the process list; set "
+              + variable()
+              + " instead");
+    }
   }
 
   /// Returns a value for a support bundle. Any part of a URL but its origin may be a secret.

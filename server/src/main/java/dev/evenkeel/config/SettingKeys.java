@@ -521,7 +521,7 @@ public final class SettingKeys {
   public static final SettingKey<Boolean> ALLOW_ANONYMOUS =
       toggle(
           "allow-anonymous",
-          "Accept any credentials on a non-loopback address while there are no access keys. Use it only for local tests.");
+          "Accept any credentials while there are no access keys, even on a non-loopback address or after the last key is gone. Use it only for local tests.");
 
   public static final SettingKey<Boolean> PRIVATE_MONITORING =
       toggle(
@@ -544,17 +544,14 @@ public final class SettingKeys {
 
   public static final SettingKey<String> INITIAL_KEY_SECRET =
       optional(
-          "initial-key-secret",
-          "SECRET",
-          SettingValue::nonEmpty,
-          "Secret for --initial-key-id. Set it in the environment, because other users can see flags.");
+          "initial-key-secret", "SECRET", SettingValue::nonEmpty, "Secret for --initial-key-id.");
 
   public static final SettingKey<Path> INITIAL_KEY_SECRET_FILE =
       optional(
           "initial-key-secret-file",
           "FILE",
           SettingValue::path,
-          "File that contains the secret for --initial-key-id.");
+          "File that contains the secret for --initial-key-id, instead of EVENKEEL_INITIAL_KEY_SECRET.");
 
   public static final SettingKey<String> MONITORING_KEY_ID =
       optional(

@@ -229,6 +229,10 @@ public final class SettingsReader {
   private Map<String, SettingValue> shown() throws CommandException {
     Map<String, SettingValue> shown = new TreeMap<>();
     for (SettingKey<?> key : SettingKeys.all()) {
+      // All values have been parsed by now, so the advice to use the variable is right.
+      if (flags.get(key.name()) instanceof String flag) {
+        key.requireNoSecretIn(flag);
+      }
       if (isSet(key)) {
         shown.put(
             key.name(), new SettingValue(value(key).source(), key.withoutSecrets(value(key))));
@@ -388,7 +392,8 @@ public final class SettingsReader {
   private String initialSecret() throws CommandException {
     if (isSet(INITIAL_KEY_SECRET) == isSet(INITIAL_KEY_SECRET_FILE)) {
       throw error(
-          INITIAL_KEY_ID, " requires either --initial-key-secret or --initial-key-secret-file");
+          INITIAL_KEY_ID,
+          " requires either EVENKEEL_INITIAL_KEY_SECRET or --initial-key-secret-file");
     }
     if (isSet(INITIAL_KEY_SECRET)) {
       return get(INITIAL_KEY_SECRET);

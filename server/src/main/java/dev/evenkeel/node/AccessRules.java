@@ -50,6 +50,8 @@ final class AccessRules {
   /// Whether this node begins such a restore before it serves.
   private final boolean restoresKeys;
 
+  private final boolean isRestoring;
+
   private AccessRules(
       Settings settings,
       boolean isLoopback,
@@ -58,6 +60,7 @@ final class AccessRules {
       boolean isRestoring) {
     this.hasKeyFile = hasKeyFile;
     this.restoresKeys = hasKeyFile && isRestoring;
+    this.isRestoring = isRestoring;
     this.hasLostKeys = hasLostKeys;
     this.settings = settings;
     this.isLoopback = isLoopback;
@@ -127,9 +130,14 @@ final class AccessRules {
         diagnostics::whileStarting);
   }
 
+  /// Whether requests must be signed.
+  boolean needsSignature(AccessKeys keys) {
+    return requiresKeys() || isClosedBy(keys);
+  }
+
   Gate gate(AccessKeys keys, Database database, Clock clock) {
     Iam iam = database.iam();
-    BooleanSupplier needsSignature = () -> requiresKeys() || isClosedBy(keys);
+    BooleanSupplier needsSignature = () -> needsSignature(keys);
     return new Gate(
         Authenticator.whenConfigured(needsSignature, iam.credentials(), settings.region(), clock),
         new Sessions(iam.credentials(), iam.signOuts(), needsSignature, clock),
@@ -179,13 +187,14 @@ final class AccessRules {
     }
   }
 
-  /// A cluster that has had keys never opens itself. Its last key can go without anyone intending
-  /// that, when a node learns of a removal but not of the key that replaced it.
+  /// A database that has had keys never opens itself. Its last key can go without anyone intending
+  /// that: a restore may not have the secrets, or a node may miss the key that replaced another.
   private boolean isClosedBy(AccessKeys keys) {
-    return keys.areConfigured() || (settings.member() != null && keys.haveExisted());
+    return keys.areConfigured() || (keys.haveExisted() && !settings.access().allowsAnonymous());
   }
 
-  /// Fails if the cluster could serve nobody.
+  /// Fails if the cluster could serve nobody. A single process that begins a restore starts closed
+  /// instead, so that the restore proceeds while the operator adds a key.
   void requireKeysIfEverUsed(AccessKeys keys, Topology topology, Tasks tasks)
       throws IOException, CommandException {
     if (isMultiNode() && isClosedBy(keys)) {
@@ -194,9 +203,16 @@ final class AccessRules {
     if (keys.isEmpty() && restoresKeys && requiresKeys()) {
       throw missingKeys();
     }
-    if (keys.isEmpty() && isClosedBy(keys)) {
+    if (!keys.isEmpty() || !isClosedBy(keys)) {
+      return;
+    }
+    if (settings.member() != null) {
       throw CommandException.failure(
           "all access keys of this cluster have been removed or lost; run 'evenkeel keys add' with the settings of a storage node, and start it again");
+    }
+    if (!isRestoring) {
+      throw CommandException.failure(
+          "the data directory has had access keys, but all have been removed or lost; run 'evenkeel keys add', or pass --allow-anonymous to accept any credentials");
     }
   }
 

@@ -34,6 +34,7 @@ import dev.evenkeel.node.directory.ScratchDirectory;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.file.FileModes;
 import dev.evenkeel.platform.runtime.FileObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.runtime.S3Bucket;
@@ -72,7 +73,9 @@ import dev.evenkeel.service.transaction.LiveOutcomes;
 import dev.evenkeel.service.transfer.ImportErrors;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -83,6 +86,9 @@ import org.jspecify.annotations.Nullable;
 final class ArchiveWiring {
   /// By default, an archive in the data directory may use the disk's size divided by this number.
   private static final int DISK_DIVISOR = 5;
+
+  private static final List<String> DIRECTORIES =
+      List.of("archives", "backups", "encryption", "imports", "keys", "recoveries", "regions");
 
   private final Environment environment;
   private final RegionView region;
@@ -259,6 +265,18 @@ final class ArchiveWiring {
       case ArchiveLocation.Bucket(var name, var prefix, var endpoint) ->
           lifecycle.add(new S3ObjectStore(new S3Bucket(name, prefix, endpoint)));
     };
+  }
+
+  /// Hides an existing archive from the machine's other users. Its directory may also hold files
+  /// that are not Evenkeel's, and an archive on a network is too large to visit at a start.
+  static void makePrivate(Settings settings) {
+    if (settings.archive() instanceof ArchiveLocation.Directory(var path)) {
+      DIRECTORIES.forEach(name -> FileModes.makePrivate(path.resolve(name)));
+      if (DIRECTORIES.containsAll(
+          List.of(Objects.requireNonNullElse(path.toFile().list(), new String[0])))) {
+        FileModes.makePrivate(path);
+      }
+    }
   }
 
   /// Tries a bucket's operations and logs what does not work. The node can serve without its

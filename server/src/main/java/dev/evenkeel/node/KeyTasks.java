@@ -1,17 +1,16 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.cluster.catalogue.RemovedKeys;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
@@ -27,11 +26,11 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
 
   /// Returns null if the node does not archive its keys.
   ///
-  /// @param isNew whether the data directory is used for the first time. Its keys may then be older
-  ///   than the archived ones. Later starts import nothing, because a clone may share the master
-  ///   key.
+  /// @param isNew whether the data directory has no data yet. Its keys may then be older than the
+  ///   archived ones. Later starts import nothing, because a clone may share the master key.
   static @Nullable ArchivedKeys archived(
-      Settings settings, AccessKeys keys, @Nullable ObjectStore archive, boolean isNew) {
+      Settings settings, AccessKeys keys, @Nullable ObjectStore archive, boolean isNew)
+      throws CommandException {
     if (archive == null || !settings.isArchiveConfigured() || settings.isRouterOnly()) {
       return null;
     }
@@ -41,45 +40,50 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
         archived.restoreOwn();
       }
     } catch (IOException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING,
-          "cannot check the archive for removed access keys, will retry: " + e.getMessage());
+      throw CommandException.failure(
+          "cannot check the archive for removed access keys: "
+              + e.getMessage()
+              + "; make the --archive readable, and start the node again");
     }
     return archived;
   }
 
-  /// Call this before serving, because restored or recovered keys may have missed a removal.
-  void applyRecordedRemovals() throws CommandException {
-    if (accessKeys.isEmpty() && settings.member() == null) {
-      requireKeyFileIfEverUsed();
+  /// Call this before serving, because restored or recovered keys may have missed a removal. The
+  /// catalogue also shows whether a database whose key file is gone has had keys.
+  void applyRecordedRemovals(Tasks tasks) throws CommandException {
+    if (!settings.usesDisk() && settings.member() == null) {
       return;
     }
+    Map<String, Long> removals = awaitRemovals(tasks);
     try {
-      exchangeRemovals(_ -> record(Map.of()));
-    } catch (IOException | ApiException e) {
+      exchangeRemovals(_ -> removals);
+    } catch (IOException e) {
+      // The removals are in effect, and a full disk must not keep the data from being read.
       LOGGER.log(
           System.Logger.Level.WARNING,
-          "cannot apply the recorded removals of access keys, will retry: " + e.getMessage());
+          "cannot store the access keys, will retry: " + e.getMessage());
     }
   }
 
-  /// A single process without keys accepts everyone. That is intended if its key file shows that
-  /// the operator removed the last key. If only the catalogue knows of keys, the file has been
-  /// lost. Nothing may be written to the file then, or the next start would take the loss for a
-  /// removal.
-  private void requireKeyFileIfEverUsed() throws CommandException {
-    try {
-      if (!settings.usesDisk()
-          || accessKeys.haveExisted()
-          || !database.iam().store().addRemovedKeys(Map.of()).containsKey(RemovedKeys.ANY_KEY)) {
-        return;
+  /// A cluster can lose its quorum at any step of a start, so a member waits.
+  private Map<String, Long> awaitRemovals(Tasks tasks) throws CommandException {
+    while (true) {
+      try {
+        return record(Map.of());
+      } catch (ApiException e) {
+        String failure = "cannot check the catalogue for removed access keys: " + e.getMessage();
+        if (settings.member() == null) {
+          throw CommandException.failure(failure);
+        }
+        LOGGER.log(System.Logger.Level.WARNING, failure);
       }
-    } catch (ApiException e) {
-      throw CommandException.failure(
-          "cannot check whether the data directory has had access keys: " + e.getMessage());
+      try {
+        tasks.pause(KEY_RELOAD_INTERVAL);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw CommandException.failure("the node was stopped during startup");
+      }
     }
-    throw CommandException.failure(
-        "the data directory has had access keys, but they are missing from keys/; put it back, or run 'evenkeel keys add'; to accept any credentials again, then remove the new key");
   }
 
   /// Records removals in the catalogue, and returns all that it has.
@@ -88,17 +92,9 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
   }
 
   private void exchangeRemovals(AccessKeys.RemovalStore store) throws IOException {
-    if (accessKeys.shareRemovals(
-        store, settings.member() == null ? KeyTasks::reportPlaceholder : null)) {
+    if (accessKeys.shareRemovals(store)) {
       topology.keysChanged();
     }
-  }
-
-  private static void reportPlaceholder(AccessKey key) {
-    LOGGER.log(
-        System.Logger.Level.WARNING,
-        "all restored access keys had been removed; run 'evenkeel keys add', and then remove the placeholder "
-            + key.id());
   }
 
   void start(TaskRunner runner, @Nullable ArchivedKeys archived, @Nullable EncryptedStore store) {

@@ -207,6 +207,11 @@ final class LocalRegions implements Launcher.Running {
   }
 
   @Override
+  public boolean needsSignature() {
+    return node(settings.region()).needsSignature();
+  }
+
+  @Override
   public int accessKeys() {
     return keys.list().size();
   }

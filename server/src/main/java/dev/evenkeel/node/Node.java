@@ -114,6 +114,7 @@ final class Node implements Launcher.Running {
   private @Nullable String begunRestore;
   private @Nullable EncryptedStore encrypted;
   private volatile @Nullable AccessKeys keys;
+  private volatile @Nullable AccessRules rules;
   private volatile @Nullable EndpointTls tls;
   private volatile @Nullable HttpEndpoint endpoint;
 
@@ -197,11 +198,12 @@ final class Node implements Launcher.Running {
   ///    that can the node tell whether the cluster is new, and only after it has it been accepted.
   /// 4. A node without access keys accepts any credentials. Keys come from the peers and from a
   ///    pending restore, and the catalogue may remove some, so the last check follows all three.
+  ///    The archive may remove keys of a new directory, so no port opens until it has been read.
   /// 5. Clients must find the restored and initial tables, so the endpoint serves only after them.
   /// 6. A rollout stops the next node once this one counts as healthy. The node therefore announces
   ///    that it serves only when its endpoint does.
   private void openComponents(InetSocketAddress bind) throws IOException, CommandException {
-    boolean isNew = DataDirectory.isNew(settings.dataDirectory());
+    boolean isNew = DataDirectory.hasNoData(settings.dataDirectory());
     @Nullable DataDirectory locked =
         settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
     Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
@@ -215,6 +217,10 @@ final class Node implements Launcher.Running {
     AccessRules access = checkAccess(bind, directory, pending != null);
     tls = openTls();
     AccessKeys accessKeys = openKeys();
+    // Opened before all its users, so that it is closed after them.
+    @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
+    @Nullable ObjectStore archive = objects == null ? null : protect(objects, start);
+    @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
     Topology topology = topology(directory, start);
     StartupWatch watch = startWatch(locked, topology);
     Diagnostics diagnostics = new Diagnostics(settings, telemetry, topology.zones(), accessKeys);
@@ -224,10 +230,6 @@ final class Node implements Launcher.Running {
         member == null
             ? null
             : openStarting(bind, access.starting(accessKeys, topology, diagnostics));
-    // Opened before all its users, so that it is closed after them.
-    @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
-    @Nullable ObjectStore archive = objects == null ? null : protect(objects, start);
-    @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology, neighbours);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened =
@@ -256,7 +258,7 @@ final class Node implements Launcher.Running {
     database.nodes().peers().setWarmingUp(warmsUp);
     begunRestore = pending == null ? null : pending.complete(this::restore);
     KeyTasks keyTasks = new KeyTasks(settings, accessKeys, topology, database);
-    keyTasks.applyRecordedRemovals();
+    keyTasks.applyRecordedRemovals(environment.tasks());
     access.requireKeysIfEverUsed(accessKeys, topology, environment.tasks());
     loadInitialTables(database);
     serve(started, early, bind, locked == null ? null : directory);
@@ -287,11 +289,19 @@ final class Node implements Launcher.Running {
 
   private AccessRules checkAccess(InetSocketAddress bind, Path directory, boolean isRestoring)
       throws IOException, CommandException {
-    return AccessRules.check(
-        settings, bind.getAddress(), keyDirectory(directory), encryption.current(), isRestoring);
+    AccessRules checked =
+        AccessRules.check(
+            settings,
+            bind.getAddress(),
+            keyDirectory(directory),
+            encryption.current(),
+            isRestoring);
+    rules = checked;
+    return checked;
   }
 
   private ObjectStore protect(ObjectStore objects, StartSequence start) {
+    ArchiveWiring.makePrivate(settings);
     encrypted = encryption.wrap(objects);
     return settings.member() == null
         ? encrypted
@@ -421,7 +431,7 @@ final class Node implements Launcher.Running {
         settings.access().isMonitoringPrivate(),
         resettable != null,
         stopped,
-        () -> accessKeys() > 0);
+        this::needsSignature);
   }
 
   private @Nullable TestSession testSession() {
@@ -542,7 +552,7 @@ final class Node implements Launcher.Running {
 
     return new Database.Options(
         settings.region(),
-        new TableOperations.Endpoint(this::hostAndPort, () -> accessKeys() > 0),
+        new TableOperations.Endpoint(this::hostAndPort, this::needsSignature),
         telemetry,
         ArchiveWiring.log(settings),
         storage,
@@ -664,6 +674,12 @@ final class Node implements Launcher.Running {
   public int accessKeys() {
     AccessKeys open = keys;
     return open == null ? 0 : open.list().size();
+  }
+
+  @Override
+  public boolean needsSignature() {
+    AccessKeys open = keys;
+    return open != null && Objects.requireNonNull(rules).needsSignature(open);
   }
 
   @Override

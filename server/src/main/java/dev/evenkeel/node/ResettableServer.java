@@ -266,6 +266,11 @@ final class ResettableServer implements Launcher.Running {
   }
 
   @Override
+  public boolean needsSignature() {
+    return nodes().needsSignature();
+  }
+
+  @Override
   public int accessKeys() {
     return nodes().accessKeys();
   }

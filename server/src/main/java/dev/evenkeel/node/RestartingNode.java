@@ -75,6 +75,11 @@ final class RestartingNode implements Launcher.Running {
   }
 
   @Override
+  public boolean needsSignature() {
+    return node().needsSignature();
+  }
+
+  @Override
   public int accessKeys() {
     return node().accessKeys();
   }

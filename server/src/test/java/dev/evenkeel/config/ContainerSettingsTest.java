@@ -27,14 +27,35 @@ class ContainerSettingsTest {
     assertThat(settings.toString()).doesNotContain("0123456789abcdef");
   }
 
+  @Test
+  void secretsComeFromVariables() throws Exception {
+    Map<String, String> variables =
+        Map.of(
+            "EVENKEEL_INITIAL_KEY_SECRET", "0123456789abcdef",
+            "EVENKEEL_ALARM_WEBHOOK", "https://user:s@host");
+    Settings settings =
+        SettingsReader.open(
+                Map.of("initial-key-id", "first", "alertmanager", "http://host/a@b"), variables)
+            .read();
+    assertThat(settings.access().initialKey())
+        .isEqualTo(new AccessSettings.InitialKey("first", "0123456789abcdef"));
+    Map<String, String> both = Map.of("initial-key-id", "first", "initial-key-secret-file", "f");
+    assertThatThrownBy(SettingsReader.open(both, variables)::read)
+        .hasMessageContaining("requires either");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
           initial-key-id=first                                 | requires either
-          initial-key-id=first initial-key-secret=s initial-key-secret-file=f | requires either
-          initial-key-secret=s                                 | requires --initial-key-id
+          initial-key-id=first initial-key-secret=s            | set EVENKEEL_INITIAL_KEY_SECRET instead
+          alarm-webhook=https://user:s@host/path               | set EVENKEEL_ALARM_WEBHOOK instead
+          alertmanager=http://a,http://user:s@b                | set EVENKEEL_ALERTMANAGER instead
+          otlp-endpoint=http://token@host                      | set EVENKEEL_OTLP_ENDPOINT instead
+          functions=audit=https://user:s@host                  | set EVENKEEL_FUNCTIONS instead
+          initial-key-secret-file=f                            | requires --initial-key-id
           initial-key-id=first initial-key-secret-file=missing | missing is not a readable
           initial-key-id=first allow-anonymous=true            | cannot be used with
           allow-anonymous=true node=1 nodes=1=a@host:1         | only to a single-process

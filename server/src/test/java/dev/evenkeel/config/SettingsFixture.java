@@ -15,15 +15,21 @@ public final class SettingsFixture {
     List<String> names = SettingKeys.all().stream().map(SettingKey::name).toList();
     Map<String, String> flags =
         new HashMap<>(Map.of("port", "0", "data-dir", dataDirectory.toString()));
+    Map<String, String> variables = new HashMap<>();
     for (String override : overrides) {
       String[] parts = override.split("=", 2);
       if (!names.contains(parts[0])) {
         throw new IllegalArgumentException("unknown setting: " + override);
       }
-      flags.put(parts[0], parts[1]);
+      // A flag cannot hold a secret.
+      if (override.matches("initial-key-secret=.*|.*://[^/]*@.*")) {
+        variables.put(SettingKeys.all().get(names.indexOf(parts[0])).variable(), parts[1]);
+      } else {
+        flags.put(parts[0], parts[1]);
+      }
     }
     try {
-      return SettingsReader.ofFlags(flags).read();
+      return SettingsReader.open(flags, variables).read();
     } catch (CommandException e) {
       throw new IllegalArgumentException(e);
     }

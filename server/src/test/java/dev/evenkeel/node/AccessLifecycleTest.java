@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.PeerTransport;
+import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.platform.telemetry.CapturedWarnings;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
@@ -21,6 +22,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,14 +145,36 @@ class AccessLifecycleTest {
   }
 
   @Test
-  void aStoredPolicyIsCheckedAtStartup() throws Exception {
+  void aPolicyForAnotherAccountIsRejectedButAStoredDenyTakesEffect() throws Exception {
+    String document =
+        AccessClient.policy(
+            allow("*", "*"),
+            "{'Effect':'Deny','Action':'*','Resource':'arn:aws:dynamodb:us-east-1:111122223333:table/wages'}",
+            allow("*", "arn:aws:dynamodb:*:111122223333:table/orders"));
     try (KeyedNode node = new KeyedNode(directory)) {
-      node.root().newUser("migrated", allow("*", "arn:aws:dynamodb:*:111122223333:table/wages"));
+      AccessClient user = node.root().newUser("migrated", allow("*", "*"));
+      assertThat(
+              node.root()
+                  .iam(
+                      "PutUserPolicy",
+                      "UserName",
+                      "migrated",
+                      "PolicyName",
+                      "inline",
+                      "PolicyDocument",
+                      document)
+                  .body())
+          .contains("MalformedPolicyDocument", "replace it with 000000000000");
+
+      node.storeUnchecked("migrated", document);
       try (CapturedWarnings warnings = CapturedWarnings.ofPackage(Database.class)) {
         node.restart();
         assertThat(warnings.messages())
-            .anyMatch(each -> each.matches(".*user/migrated.*111122223333.*"));
+            .anyMatch(each -> each.matches(".*user/migrated.*Allow.*111122223333.*"));
       }
+      assertThat(user.at(node.root().endpoint()).read("wages")).isEqualTo("AccessDeniedException");
+      assertThat(user.at(node.root().endpoint()).read("orders"))
+          .isEqualTo("ResourceNotFoundException");
     }
   }
 
@@ -297,6 +321,41 @@ class AccessLifecycleTest {
           .noneMatch(
               line -> line.contains("private") || line.contains(at) || line.contains(user.secret()))
           .hasSizeLessThan(30);
+    }
+  }
+
+  @Test
+  void aStoredReceiverShowsItsSecretsNowhere() throws Exception {
+    try (KeyedNode node =
+            new KeyedNode(
+                directory.resolve("data"), "zones=1", "slow-request=0ms", "test-controls=true");
+        CapturedWarnings warnings = CapturedWarnings.ofPackage(Database.class)) {
+      String host = "127.0.0.1:" + ReservedPort.next();
+      StringBuilder shown = new StringBuilder();
+      Path bundle = directory.resolve("bundle.zip");
+      for (String command :
+          List.of(
+              "config set alarm-webhook http://user:s3cr3t@" + host + "/s3cr3t?s3cr3t",
+              "config set alertmanager http://s3cr3t@" + host + "/s3cr3t",
+              "config list --json",
+              "alarms test",
+              "alarms --json",
+              "status --json",
+              "slow --json",
+              "requests",
+              "support-bundle --output=" + bundle,
+              "config reset alertmanager")) {
+        shown.append(node.run(node.root(), command.split(" ")).text());
+      }
+      try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(bundle))) {
+        while (zip.getNextEntry() != null) {
+          shown.append(new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+        }
+      }
+      shown.append(node.auditLog()).append(warnings.messages());
+
+      assertThat(shown.toString().lines()).anyMatch(line -> line.contains("cannot reach " + host));
+      assertThat(shown.toString().lines()).noneMatch(line -> line.contains("s3cr3t"));
     }
   }
 }

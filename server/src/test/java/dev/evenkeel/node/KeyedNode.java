@@ -2,6 +2,8 @@ package dev.evenkeel.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.catalogue.IamEntity;
+import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
@@ -19,6 +21,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// A node in this process that has a root key.
@@ -44,6 +48,17 @@ final class KeyedNode implements AutoCloseable {
 
   Map<String, Long> removedKeys() {
     return ((RestartingNode) node).node().iam().store().addRemovedKeys(Map.of());
+  }
+
+  /// Replaces a user's policies with one that only an earlier release would accept.
+  void storeUnchecked(String user, String document) {
+    IamStore store = ((RestartingNode) node).node().iam().store();
+    store.change(
+        Objects.requireNonNull(store.view().find(IamEntity.Kind.USER, user)),
+        entity ->
+            entity.with(
+                new IamEntity.Permissions(
+                    new TreeMap<>(Map.of("inline", document)), List.of(), null)));
   }
 
   String restoreRegion() throws CommandException {

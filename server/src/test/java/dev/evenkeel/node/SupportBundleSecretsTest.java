@@ -86,10 +86,10 @@ class SupportBundleSecretsTest {
             "--slow-request=0ms",
             "--ready-file=ready",
             "--exit-with-parent",
-            "--initial-key-id=root",
-            "--initial-key-secret=" + SECRET,
-            "--alarm-webhook=" + url);
+            "--initial-key-id=root");
     server.environment().clear();
+    server.environment().put("EVENKEEL_INITIAL_KEY_SECRET", SECRET);
+    server.environment().put("EVENKEEL_ALARM_WEBHOOK", url);
     server.environment().put("EVENKEEL_OTLP_ENDPOINT", url);
     server.environment().put("AWS_SECRET_ACCESS_KEY", MARK + "-aws");
     server.environment().put("UNRELATED", MARK);

@@ -209,7 +209,7 @@ class TenantIsolationTest {
     AccessClient reader =
         root.newUser(
             "reader",
-            "{'Effect':'Allow','Action':'dynamodb:*','Resource':'*','Condition':{'ForAllValues:StringEquals':{'dynamodb:LeadingKeys':['100','AQI=']}}}");
+            "{'Effect':'Allow','Action':'dynamodb:*','Resource':'*','Condition':{'ForAllValues:StringEquals':{'dynamodb:LeadingKeys':['100','AQI=']},'Null':{'dynamodb:LeadingKeys':'false'}}}");
     Map.of("N", List.of("1.0e2", "101"), "B", List.of("AQI=", "AQM="))
         .forEach((type, keys) -> {
           root.call("CreateTable", NewTable.of("type" + type, "p:" + type).json()).ok();
@@ -224,9 +224,49 @@ class TenantIsolationTest {
               .containsExactly("OK", "AccessDeniedException");
         });
     assertThat(reader.read("missing")).isEqualTo("ResourceNotFoundException");
-    assertThat(node.run(root, "policy", "check", "--user", "reader", "Scan", "shop").text())
-        .startsWith("Allowed:")
-        .contains("Warning: inline: statement 1 allows reading every item with dynamodb:Scan");
+  }
+
+  @Test
+  void aKeyConditionThatWouldAllowAScanIsRejected() {
+    String document =
+        AccessClient.policy(
+            "{'Effect':'Allow','Action':'dynamodb:*','Resource':'*','Condition':{'ForAllValues:StringEquals':{'dynamodb:LeadingKeys':'a'}}}");
+    assertThat(root.iam("CreatePolicy", "PolicyName", "open", "PolicyDocument", document).body())
+        .contains("MalformedPolicyDocument", "allows reading every item with dynamodb:Scan");
+  }
+
+  @Test
+  void anImportNeedsEveryObjectBelowItsPrefix() {
+    AccessClient importer =
+        root.newUser(
+            "importer",
+            allow("dynamodb:*", "*"),
+            allow("s3:GetObject", "arn:aws:s3:::files/*"),
+            allow("s3:Get*", "arn:aws:s3:::exports/${aws:username}/*"),
+            "{'Effect':'Deny','Action':'s3:*','Resource':'arn:aws:s3:::files/wages/*'}",
+            "{'Effect':'Deny','Action':'*','Resource':'arn:*:dynamodb:*:*:table/wages'}");
+    List<String> allowed = List.of("files/orders/", "files/wages2", "exports/importer/a");
+    List<String> denied =
+        List.of(
+            "files/", "files/wa", "files/wages/a", "files//wages/", "exports/importer", "other/");
+    for (String place : Stream.concat(allowed.stream(), denied.stream()).toList()) {
+      String source =
+          "'S3Bucket':'%s','S3KeyPrefix':'%s'".formatted((Object[]) place.split("/", 2));
+      // Both requests are invalid, so an authorized one starts nothing.
+      assertThat(
+              List.of(
+                  importer.call(
+                      "ImportTable",
+                      "{'S3BucketSource':{%s},'InputFormat':'ION','InputFormatOptions':{'Csv':{}},'TableCreationParameters':{'TableName':'copy','AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]}}"
+                          .formatted(source)),
+                  importer.call(
+                      "StartBulkPutItems",
+                      "{'TableName':'shop','InputS3Configuration':{%s,'InputFormat':'ION'},'OutputS3Configuration':{'OutputType':['ERROR']}}"
+                          .formatted(source))))
+          .as(place)
+          .extracting(AccessClient.Result::code)
+          .containsOnly(allowed.contains(place) ? "ValidationException" : "AccessDeniedException");
+    }
   }
 
   @Test

@@ -277,7 +277,7 @@ class VectorApiTest {
     AccessClient tenant =
         root.newUser(
             "tenant",
-            "{'Effect':'Allow','Action':'dynamodb:SearchVectors','Resource':'%sthings/index/near','Condition':{'ForAllValues:StringEquals':{'dynamodb:LeadingKeys':'a'}}}"
+            "{'Effect':'Allow','Action':'dynamodb:SearchVectors','Resource':'%sthings/index/near','Condition':{'ForAllValues:StringEquals':{'dynamodb:LeadingKeys':'a'},'Null':{'dynamodb:LeadingKeys':'false'}}}"
                 .formatted(AccessClient.TABLE));
 
     assertThat(tenant.call("SearchVectors", SEARCH).code()).isEqualTo("OK");

@@ -1,10 +1,10 @@
 package dev.evenkeel.testing;
 
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -34,7 +34,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// With [#withFreshTables], each test starts with only the initial tables on a server that it has
 /// to itself. Tests can run in parallel in either mode.
 public final class EvenkeelExtension
-    implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+    implements BeforeAllCallback,
+        BeforeEachCallback,
+        AfterEachCallback,
+        AfterAllCallback,
+        ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(EvenkeelExtension.class);
 
   /// The server of the test that is running on this thread or that started it; null outside such a

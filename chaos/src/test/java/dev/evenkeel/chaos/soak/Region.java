@@ -17,6 +17,7 @@ import dev.evenkeel.tools.gameday.LinkProxy;
 import dev.evenkeel.tools.gameday.LocalCluster;
 import dev.evenkeel.tools.gameday.Site;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,6 +112,15 @@ final class Region implements Site, AutoCloseable {
     return List.of("AWS_ACCESS_KEY_ID=" + key, "AWS_SECRET_ACCESS_KEY=" + secret);
   }
 
+  private Path secretFile() {
+    Path file = directory.resolve("initial-secret");
+    try {
+      return Files.exists(file) ? file : Files.writeString(file, KEY.secretKey());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private List<String> settings(int node) {
     Path tls = directory.resolve("init/node-" + node + "/tls");
     List<String> settings = new ArrayList<>(archive);
@@ -125,7 +135,7 @@ final class Region implements Site, AutoCloseable {
             "--node-key=" + tls.resolve("node.key"),
             "--node-ca=" + tls.resolve("ca.crt"),
             "--initial-key-id=" + KEY.accessKey(),
-            "--initial-key-secret=" + KEY.secretKey(),
+            "--initial-key-secret-file=" + secretFile(),
             "--buckets=" + exports(),
             "--buckets-endpoint=" + setup.buckets().endpoint(),
             "--functions=" + Triggers.FUNCTION + "=" + setup.functionUrl(),

@@ -3,10 +3,6 @@ package dev.evenkeel.conformance.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
-import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
-import software.amazon.awssdk.core.interceptor.Context;
 import dev.evenkeel.testing.Evenkeel;
 import dev.evenkeel.testing.EvenkeelExtension;
 import java.net.URI;
@@ -20,6 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
@@ -99,8 +99,10 @@ class RedirectionTest {
     ClientOverrideConfiguration guard =
         ClientOverrideConfiguration.builder().addExecutionInterceptor(onlyLoopback).build();
     try (DynamoDbClient tables = DynamoDbClient.builder().overrideConfiguration(guard).build();
-        DynamoDbAsyncClient async = DynamoDbAsyncClient.builder().overrideConfiguration(guard).build();
-        DynamoDbStreamsClient streams = DynamoDbStreamsClient.builder().overrideConfiguration(guard).build()) {
+        DynamoDbAsyncClient async =
+            DynamoDbAsyncClient.builder().overrideConfiguration(guard).build();
+        DynamoDbStreamsClient streams =
+            DynamoDbStreamsClient.builder().overrideConfiguration(guard).build()) {
       tables.listTables();
       async.listTables().join();
       streams.listStreams();

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("packages")
 class DebianPackageTest {
   private static final String SETTINGS = "/etc/evenkeel/evenkeel.properties";
+  private static final String CREDENTIALS = "/etc/evenkeel/credentials";
+  private static final String ENDPOINT = "http://127.0.0.1:8000";
 
   @TempDir private Path directory;
   private Machine machine;
@@ -40,23 +42,26 @@ class DebianPackageTest {
   @Test
   void dataSurvivesUpgradeRemovalAndPurge() throws Exception {
     install();
-    places("put", "any", "any");
+    List<String> key = values(machine.run("cat", CREDENTIALS).orFail().output());
+    assertThat(machine.runInNetwork(Places.class, "put", ENDPOINT, "any", "any").exitCode())
+        .isNotZero();
+    places("put", key.getFirst(), key.getLast());
     String before = serverProcess();
     install();
     assertThat(serverProcess()).as("an upgrade restarts the service").isNotEqualTo(before);
-    places("get", "any", "any");
+    places("get", key.getFirst(), key.getLast());
 
     machine.run("sh", "-c", "echo '# mine' >>" + SETTINGS).orFail();
     machine.run("dpkg", "--remove", "evenkeel").orFail();
     assertThat(machine.run("systemctl", "is-active", "evenkeel").exitCode()).isNotZero();
     install();
-    places("get", "any", "any");
+    places("get", key.getFirst(), key.getLast());
     assertThat(machine.run("cat", SETTINGS).output()).endsWith("# mine\n");
 
     String purged = machine.run("dpkg", "--purge", "evenkeel").orFail().output();
     assertThat(purged).contains("kept the data in /var/lib/evenkeel");
     install();
-    places("get", "any", "any");
+    places("get", key.getFirst(), key.getLast());
   }
 
   @Test
@@ -65,8 +70,19 @@ class DebianPackageTest {
     machine.run("systemd-analyze", "verify", "evenkeel.service").orFail();
     String limits = machine.run("cat", "/proc/" + serverProcess() + "/limits").orFail().output();
     assertThat(limits).containsPattern("Max open files +[2-9]\\d{4}");
-    String owner = machine.run("stat", "-c", "%U %a", "/var/lib/evenkeel").orFail().output();
-    assertThat(owner).isEqualTo("evenkeel 750\n");
+    String modes =
+        machine
+            .run(
+                "stat",
+                "-c",
+                "%U %a",
+                "/var/lib/evenkeel",
+                "/etc/default/evenkeel",
+                CREDENTIALS,
+                SETTINGS)
+            .orFail()
+            .output();
+    assertThat(modes.lines()).containsExactly("evenkeel 700", "root 600", "root 600", "root 640");
   }
 
   @Test
@@ -82,14 +98,31 @@ class DebianPackageTest {
   @Test
   void serviceAcceptsKeysAddedByRoot() throws Exception {
     install();
-    String key =
-        machine.run("evenkeel", "keys", "add", "--config", SETTINGS).orFail().output().strip();
-    String id = key.lines().toList().getFirst().replaceFirst(".*?=", "");
-    String secret = key.lines().toList().getLast().replaceFirst(".*?=", "");
+    List<String> key =
+        values(machine.run("evenkeel", "keys", "add", "--config", SETTINGS).orFail().output());
     machine.run("systemctl", "restart", "evenkeel").orFail();
     awaitHealth();
-    places("put", id, secret);
-    places("get", id, secret);
+    places("put", key.getFirst(), key.getLast());
+    places("get", key.getFirst(), key.getLast());
+  }
+
+  @Test
+  void upgradeAddsNoKeyAndHidesTheSecrets() throws Exception {
+    install();
+    // An earlier release has installed a database without keys.
+    String earlier =
+        "systemctl stop evenkeel && rm -r /var/lib/evenkeel/* %s && chmod 644 /etc/default/evenkeel";
+    machine.run("sh", "-c", earlier.formatted(CREDENTIALS)).orFail();
+
+    install();
+
+    places("put", "any", "any");
+    assertThat(machine.run("stat", "-c", "%a", "/etc/default/evenkeel").output())
+        .isEqualTo("600\n");
+  }
+
+  private static List<String> values(String variables) {
+    return variables.lines().map(line -> line.replaceFirst(".*?=", "")).toList();
   }
 
   private void install() throws IOException, InterruptedException {
@@ -103,7 +136,7 @@ class DebianPackageTest {
 
   private void places(String what, String id, String secret)
       throws IOException, InterruptedException {
-    machine.runInNetwork(Places.class, what, "http://127.0.0.1:8000", id, secret).orFail();
+    machine.runInNetwork(Places.class, what, ENDPOINT, id, secret).orFail();
   }
 
   private String serverProcess() throws IOException, InterruptedException {

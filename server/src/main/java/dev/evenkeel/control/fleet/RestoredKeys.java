@@ -50,6 +50,9 @@ public record RestoredKeys(KeyEscrow escrow, Issuer issuer, boolean isRouter) {
       found.restore();
       issuer.announce();
     }
+    if (!isDryRun && !isRouter && found.keepClosed(hadKeys)) {
+      issuer.announce();
+    }
     long count = added.stream().filter(id -> !Issuer.isClusterSecret(id)).count();
     return (count == 0 ? "" : "; access keys: " + count)
         + warning(lostKeys(lost, found))

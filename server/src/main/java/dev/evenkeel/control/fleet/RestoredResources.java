@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,9 +87,7 @@ final class RestoredResources {
     identities.refresh();
     recordEarlierRestore(entities, available, tables);
     if (!isDryRun) {
-      Map<String, Long> removals = new TreeMap<>(new RemovedKeys(access).all());
-      removals.remove(RemovedKeys.ANY_KEY);
-      var _ = identities.addRemovedKeys(removals);
+      var _ = identities.addRemovedKeys(new RemovedKeys(access).all());
       Set<String> existing = new HashSet<>();
       entities.forEach(each -> existing.add(RestoreReceipts.key(each)));
       available.forEach(each -> existing.add(RestoreReceipts.key(each)));

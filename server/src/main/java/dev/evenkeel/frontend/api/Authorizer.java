@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a caller may perform an action, and records denials. It uses only this process's
@@ -134,6 +135,16 @@ public final class Authorizer {
     return stored instanceof ResourcePolicy(var document, _, var ids) && ids != null
         ? policies.of(document, Policy.Type.RESOURCE, ids)
         : null;
+  }
+
+  /// See [Policy#defect]. A table keeps its ARN if the region is renamed.
+  public Optional<String> defect(Policy policy) {
+    if (policy.defect(List.of(arns.region())).isEmpty()) {
+      return Optional.empty();
+    }
+    Stream<String> ofTables =
+        catalogue.tables().stream().map(table -> table.arn().split(":", -1)[3]);
+    return policy.defect(Stream.concat(Stream.of(arns.region()), ofTables).distinct().toList());
   }
 
   /// Returns the unique IDs of the existing users and roles that a policy names, by ARN.

@@ -6,6 +6,7 @@ import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.frontend.policy.ConditionKey;
 import dev.evenkeel.frontend.policy.Context;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Receives the permissions that one request needs; see [Operation#needs]. A method without an
@@ -57,6 +58,15 @@ public final class Needs {
   /// Requires an action on a resource of a related service.
   public void resource(String service, String resource, Context keys) {
     resource(authorizer.arns().of(service, resource), keys);
+  }
+
+  /// Requires the permission to read every object whose key begins with a prefix.
+  public void objects(String bucket, String prefix) {
+    // A bucket in a directory ignores leading and repeated slashes.
+    Stream.of(prefix, prefix.replaceAll("(^|(?<=/))/+", ""))
+        .distinct()
+        .forEach(each ->
+            withAction(Access.GET_OBJECT).resource("arn:aws:s3:::" + bucket + "/" + each + "*"));
   }
 
   /// Requires the permission to list resources.

@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -297,13 +296,7 @@ public final class AccessKeys {
   }
 
   /// Exchanges removals with a store, and returns whether that has changed the keys.
-  ///
-  /// Keys from an old copy may all have been removed since, and applying that would open a single
-  /// process to everyone. It therefore first gets a placeholder key, whose secret nobody knows.
-  ///
-  /// @param onPlaceholder receives that key; null if a lack of keys does not open this process
-  public boolean shareRemovals(RemovalStore store, @Nullable Consumer<AccessKey> onPlaceholder)
-      throws IOException {
+  public boolean shareRemovals(RemovalStore store) throws IOException {
     KeyRing before = ring;
     Map<String, Long> removals = before.removals();
     if (haveExisted) {
@@ -311,20 +304,18 @@ public final class AccessKeys {
       removals.put(RemovedKeys.ANY_KEY, Long.MAX_VALUE);
     }
     removals = new TreeMap<>(store.add(removals));
-    if (removals.remove(RemovedKeys.ANY_KEY) != null && !haveExisted) {
-      removals.put(RemovedKeys.ANY_KEY, EARLIEST_MILLIS);
+    if (removals.remove(RemovedKeys.ANY_KEY) != null) {
+      markAsExisted();
     } else if (before.equals(KeyRing.NONE)) {
       return false;
     }
-    // Without the lock, a copy could be loaded between the check and the removals.
-    lock.lock();
-    try {
-      if (onPlaceholder != null && !isEmpty() && listAfter(removals).isEmpty()) {
-        onPlaceholder.accept(add());
-      }
-      return !merge(KeyRing.ofRemovals(removals)).equals(before);
-    } finally {
-      lock.unlock();
+    return !merge(KeyRing.ofRemovals(removals)).equals(before);
+  }
+
+  /// Records that the data has been protected by keys, even if none of them is known here.
+  void markAsExisted() throws IOException {
+    if (!haveExisted) {
+      merge(KeyRing.ofRemovals(Map.of(RemovedKeys.ANY_KEY, EARLIEST_MILLIS)));
     }
   }
 

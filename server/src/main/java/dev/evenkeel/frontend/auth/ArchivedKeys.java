@@ -34,9 +34,6 @@ public final class ArchivedKeys {
   private String savedWith = "";
   private long saves;
 
-  /// Whether [#restoreOwn] has failed, so that [#save] must retry it.
-  private volatile boolean isRestorePending;
-
   public ArchivedKeys(AccessKeys keys, ObjectStore archive) {
     this.keys = keys;
     this.archive = archive;
@@ -53,10 +50,6 @@ public final class ArchivedKeys {
   /// @param archiveKey the ID of the key with which the archive encrypts, or empty
   public void save(String archiveKey) throws IOException {
     boolean isCurrent = archiveKey.equals(savedWith);
-    if (isRestorePending) {
-      keys.merge(readArchived(keys.masterKey()).toString());
-      isRestorePending = false;
-    }
     KeyRing ring = keys.ring();
     if (ring.equals(KeyRing.NONE)
         || (ring.equals(saved) && isCurrent && ++saves % SAVES_PER_CHECK != 0)) {
@@ -114,13 +107,11 @@ public final class ArchivedKeys {
     if (keys.ring().equals(KeyRing.NONE)) {
       return;
     }
-    isRestorePending = true;
     byte[] master = keys.masterKey();
     byte @Nullable [] object = archive.get(objectName(master));
     if (object != null) {
       keys.merge(decrypt(object, master));
     }
-    isRestorePending = false;
   }
 
   /// Reads the keys already archived, so that saving preserves them. This node may have started

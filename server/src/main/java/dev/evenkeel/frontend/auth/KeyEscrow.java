@@ -146,6 +146,20 @@ public final class KeyEscrow {
       keys.merge(restorable.toString());
     }
 
+    /// Makes this process require signatures if the lost cluster did, even if no key is restored.
+    ///
+    /// @param isRecorded whether its catalogue shows that it had keys, which can lag behind
+    /// @return whether that is a change
+    public boolean keepClosed(boolean isRecorded) throws IOException {
+      boolean hadKeys =
+          isRecorded || !ids.changes().keySet().stream().allMatch(Issuer::isClusterSecret);
+      if (!hadKeys || keys.haveExisted()) {
+        return false;
+      }
+      keys.markAsExisted();
+      return true;
+    }
+
     /// Whether the archive lists the keys from `evenkeel keys add`, which needs cluster version 6.
     public boolean hasIds() {
       return !ids.equals(KeyRing.NONE);

@@ -9,8 +9,10 @@ import dev.evenkeel.cluster.catalogue.IamView;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.policy.BuiltInPolicy;
 import dev.evenkeel.frontend.policy.ConditionKey;
+import dev.evenkeel.frontend.policy.Policy;
 import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -18,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -60,10 +63,18 @@ final class Entities {
   /// Guards `random`.
   private final ReentrantLock lock = new ReentrantLock();
 
-  Entities(IamStore store, Environment environment, Clock clock) {
+  private final Authorizer authorizer;
+
+  Entities(IamStore store, Authorizer authorizer, Environment environment, Clock clock) {
+    this.authorizer = authorizer;
     this.store = store;
     this.clock = clock;
     this.random = environment.entropy().stream("iam-ids");
+  }
+
+  /// See [Policy#defect].
+  Optional<String> defect(Policy policy) {
+    return authorizer.defect(policy);
   }
 
   IamStore store() {

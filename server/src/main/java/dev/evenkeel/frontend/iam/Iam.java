@@ -72,7 +72,7 @@ public final class Iam {
       Authorizer authorizer,
       Room room,
       Operations.Faults faults) {
-    this.entities = new Entities(store, environment, time);
+    this.entities = new Entities(store, authorizer, environment, time);
     this.authorizer = authorizer;
     this.issuer = options.issuer;
     this.principals =

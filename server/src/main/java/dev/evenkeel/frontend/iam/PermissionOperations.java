@@ -69,7 +69,7 @@ record PermissionOperations(Entities entities, Kind kind) {
         kind == Kind.USER ? PolicyText.USER_INLINE_CHARS_MAX : PolicyText.ROLE_INLINE_CHARS_MAX;
     String name = form.required("PolicyName", Form.NAME);
     String document =
-        PolicyText.read(form, "PolicyDocument", Policy.Type.IDENTITY, charsMax, entities.version())
+        PolicyText.read(form, "PolicyDocument", Policy.Type.IDENTITY, charsMax, entities)
             .document();
     return changeInline(
         owner,

@@ -47,11 +47,7 @@ record PolicyOperations(Entities entities) {
 
   private String document(Form form) {
     return PolicyText.read(
-            form,
-            "PolicyDocument",
-            Policy.Type.IDENTITY,
-            PolicyText.MANAGED_CHARS_MAX,
-            entities.version())
+            form, "PolicyDocument", Policy.Type.IDENTITY, PolicyText.MANAGED_CHARS_MAX, entities)
         .document();
   }
 

@@ -1,12 +1,10 @@
 package dev.evenkeel.frontend.iam;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.wire.JsonTree;
 import dev.evenkeel.frontend.policy.InvalidPolicyException;
 import dev.evenkeel.frontend.policy.Policy;
-import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
@@ -14,15 +12,13 @@ import tools.jackson.core.JacksonException;
 ///
 /// @param document without whitespace between tokens
 record PolicyText(String document, Policy policy) {
-  private static final System.Logger LOG = System.getLogger(PolicyText.class.getName());
-
   static final int MANAGED_CHARS_MAX = 6_144;
   static final int USER_INLINE_CHARS_MAX = 2_048;
   static final int ROLE_INLINE_CHARS_MAX = 10_240;
   static final int TRUST_CHARS_MAX = 2_048;
 
   static PolicyText read(
-      Form form, String parameter, Policy.Type type, int charsMax, ClusterVersion version) {
+      Form form, String parameter, Policy.Type type, int charsMax, Entities entities) {
     String given = form.required(parameter, Form.DOCUMENT);
     try {
       String document = JsonTree.write(JsonTree.read(given));
@@ -32,31 +28,18 @@ record PolicyText(String document, Policy policy) {
       Entities.checkQuota(document.length(), charsMax, "PolicySize");
       Policy policy = Policy.parse(document, type);
       if (policy.usesExtendedKeys()) {
-        version.require(Feature.EXTENDED_POLICIES);
+        entities.version().require(Feature.EXTENDED_POLICIES);
       }
-      Optional<String> openTrust = policy.openTrust();
-      if (openTrust.isPresent()) {
-        throw malformed(openTrust.get());
+      Optional<String> defect = entities.defect(policy);
+      if (defect.isPresent()) {
+        throw malformed(defect.get());
       }
-      policy
-          .warnings()
-          .forEach(warning ->
-              LOG.log(
-                  System.Logger.Level.WARNING, "the policy for " + owner(form) + ": " + warning));
       return new PolicyText(document, policy);
     } catch (JacksonException _) {
       throw malformed("This policy contains invalid Json");
     } catch (InvalidPolicyException e) {
       throw malformed(e.reason());
     }
-  }
-
-  /// Returns the names that the request has given so far.
-  private static List<String> owner(Form form) {
-    return form.accepted().entrySet().stream()
-        .filter(each -> each.getKey().matches(".*(Name|Arn)"))
-        .map(Object::toString)
-        .toList();
   }
 
   private static ApiException malformed(String reason) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the stored policies, which an earlier release may have accepted without a warning.
+/// Checks the stored policies, which an earlier release may have accepted despite a defect.
 public final class PolicyWarnings {
   private final List<String> warnings = new ArrayList<>();
 
@@ -72,7 +72,9 @@ public final class PolicyWarnings {
 
   private void check(String name, String document, Policy.Type type) {
     try {
-      Policy.parse(document, type).warnings().forEach(each -> warnings.add(name + ": " + each));
+      Policy.parseStored(document, type)
+          .warnings()
+          .forEach(each -> warnings.add(name + ": " + each));
     } catch (InvalidPolicyException e) {
       warnings.add(name + " cannot be enforced: " + e.reason());
     }

@@ -135,8 +135,7 @@ record RoleOperations(Entities entities, Authorizer authorizer) {
 
   private Role trusting(Form form, String parameter, Role role) {
     PolicyText trust =
-        PolicyText.read(
-            form, parameter, Policy.Type.TRUST, PolicyText.TRUST_CHARS_MAX, entities.version());
+        PolicyText.read(form, parameter, Policy.Type.TRUST, PolicyText.TRUST_CHARS_MAX, entities);
     return new Role(
         role.description(),
         trust.document(),

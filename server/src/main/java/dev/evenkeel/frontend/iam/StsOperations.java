@@ -103,8 +103,7 @@ record StsOperations(
     IamEntity role = subject.existing();
     String policy =
         form.has("Policy")
-            ? PolicyText.read(
-                    form, "Policy", Policy.Type.IDENTITY, POLICY_CHARS_MAX, entities.version())
+            ? PolicyText.read(form, "Policy", Policy.Type.IDENTITY, POLICY_CHARS_MAX, entities)
                 .document()
             : "";
     List<String> arns = form.list("PolicyArns", ".arn", Form.ARN);

@@ -54,8 +54,7 @@ public record Decision(Principal.@Nullable Source source, boolean isExplicit) {
   }
 
   private static boolean applies(Statement statement, Access access) {
-    return statement.coversResource(access.resource(), access.context())
-        && statement.failedCondition(access.context()) == null;
+    return statement.coversResource(access) && statement.failedCondition(access.context()) == null;
   }
 
   public boolean isAllowed() {

@@ -34,7 +34,7 @@ public record Explanation(Principal.Attachment attachment, List<String> findings
     if (match == PrincipalSet.Match.NONE) {
       return skipped + "it is for other principals";
     }
-    if (!statement.coversResource(access.resource(), access.context())) {
+    if (!statement.coversResource(access)) {
       return skipped + "it is for other resources";
     }
     @Nullable Condition failed = statement.failedCondition(access.context());

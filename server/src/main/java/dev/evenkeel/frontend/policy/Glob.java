@@ -76,6 +76,33 @@ final class Glob {
     return matches(from, units.length, arn, textFrom, arn.length());
   }
 
+  /// Whether every ARN that begins with a prefix matches. The prefix includes the account.
+  boolean matchesAllArns(String prefix) {
+    return units.length > 0 && units[units.length - 1] == ANY && matchesArn(prefix);
+  }
+
+  /// Whether some ARN that begins with a prefix matches. That is so if a beginning of the pattern
+  /// matches the prefix.
+  boolean matchesAnyArn(String prefix) {
+    int resource = 0;
+    for (int at = 0, separators = 0; at < units.length && separators < ARN_SEPARATORS; at++) {
+      if (units[at] == ':') {
+        separators++;
+        resource = at + 1;
+      }
+    }
+    for (int end = resource; end <= units.length; end++) {
+      if (new Glob(Arrays.copyOf(units, end)).matchesArn(prefix)) {
+        return true;
+      }
+      // A star takes the rest of the prefix, so the mismatch precedes it.
+      if (end > resource && units[end - 1] == ANY) {
+        return false;
+      }
+    }
+    return false;
+  }
+
   /// After a mismatch, only the latest `*` needs to take another character. An earlier one could
   /// match nothing that the latest cannot.
   private boolean matches(int from, int to, String text, int textFrom, int textTo) {

@@ -3,7 +3,9 @@ package dev.evenkeel.frontend.policy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Describes the ways in which a valid statement is unlikely to do what its author intends.
@@ -36,9 +38,9 @@ record Pitfalls(Statement statement) {
   /// A subject with a wildcard or a variable in place of the customer, such as `*` or `repo:*`.
   private static final Pattern ANY_CUSTOMER = Pattern.compile("\\w*:?[*?$]");
 
-  private static final Pattern ACCOUNT_IN_ARN =
-      Pattern.compile(
-          "^arn:[^:]*:(?:dynamodb|iam|sts|application-autoscaling|\\*):[^:]*:(\\d{12}):");
+  /// Captures the region and the resource.
+  private static final Pattern TABLE_ARN =
+      Pattern.compile("arn:[^:]*:dynamodb:([^:$]*):[^:]*:(.*)");
 
   Stream<String> all() {
     return Stream.of(unkeyedReads(), openTrust(), otherAccounts()).flatMap(each -> each);
@@ -61,7 +63,7 @@ record Pitfalls(Statement statement) {
             + " \"Null\": {\"dynamodb:LeadingKeys\": \"false\"}");
   }
 
-  Stream<String> openTrust() {
+  private Stream<String> openTrust() {
     if (statement.isDeny() || !statement.coversAction("sts:AssumeRoleWithWebIdentity")) {
       return Stream.empty();
     }
@@ -93,8 +95,8 @@ record Pitfalls(Statement statement) {
                 statement.resources().patterns().stream().map(Template::source),
                 statement.conditions().stream().flatMap(each -> each.values().stream()))
             .flatMap(each -> each)
-            .flatMap(text -> ACCOUNT_IN_ARN.matcher(text).results())
-            .map(match -> match.group(1));
+            .flatMap(text -> OtherAccounts.ARN.matcher(text).results())
+            .map(match -> match.group(3));
     Stream<String> inConditions =
         Stream.of(ConditionKey.Kind.PRINCIPAL_ACCOUNT, ConditionKey.Kind.RESOURCE_ACCOUNT)
             .flatMap(this::conditions)
@@ -110,6 +112,32 @@ record Pitfalls(Statement statement) {
                 + account
                 + ", which matches no request; replace it with "
                 + Principal.ACCOUNT);
+  }
+
+  /// A restriction that names a table only in other regions restricts nothing here.
+  Stream<String> otherRegions(List<String> regions) {
+    if (statement.isDeny() == statement.resources().isNegated()) {
+      return Stream.empty();
+    }
+    List<Matcher> arns =
+        statement.resources().patterns().stream()
+            .map(each -> TABLE_ARN.matcher(each.source()))
+            .filter(Matcher::matches)
+            .toList();
+    Set<String> covered =
+        arns.stream()
+            .filter(arn -> regions.stream().anyMatch(Glob.of(arn.group(1))::matches))
+            .map(arn -> arn.group(2))
+            .collect(Collectors.toSet());
+    return arns.stream()
+        .filter(arn -> !covered.contains(arn.group(2)))
+        .map(arn ->
+            statement.label()
+                + " restricts "
+                + arn.group()
+                + ", which matches no request; replace its region with "
+                + regions.getFirst()
+                + " or *");
   }
 
   private Stream<String> principals() {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A parsed policy document. Thread-safe.
@@ -43,7 +44,12 @@ public final class Policy {
   }
 
   public static Policy parse(String document, Type type) throws InvalidPolicyException {
-    return new Policy(PolicyParser.parse(document, type), Map.of(), document.length());
+    return new Policy(PolicyParser.parse(document, type, false), Map.of(), document.length());
+  }
+
+  /// Parses a document that an earlier release may have accepted despite a [#defect].
+  public static Policy parseStored(String document, Type type) throws InvalidPolicyException {
+    return new Policy(PolicyParser.parse(document, type, true), Map.of(), document.length());
   }
 
   /// Returns a policy that grants nothing to a later user or role with the name of one of these.
@@ -78,15 +84,22 @@ public final class Policy {
         .anyMatch(each -> each.key().kind().isExtended());
   }
 
-  /// Describes statements that are unlikely to do what their author intends.
+  /// Describes the defects that remain in a stored policy.
   public List<String> warnings() {
-    return statements.stream().flatMap(each -> new Pitfalls(each).all()).toList();
+    return statements.stream()
+        .filter(each -> !each.isDeny())
+        .flatMap(each -> new Pitfalls(each).all())
+        .toList();
   }
 
-  /// Describes a statement that trusts every customer of a shared identity provider, if there is
-  /// one.
-  public Optional<String> openTrust() {
-    return statements.stream().flatMap(each -> new Pitfalls(each).openTrust()).findFirst();
+  /// Describes a statement that would not do what it appears to do. Such a policy is not stored.
+  ///
+  /// @param regions the regions in the ARNs of this cluster's tables, its own first
+  public Optional<String> defect(List<String> regions) {
+    return statements.stream()
+        .map(Pitfalls::new)
+        .flatMap(each -> Stream.concat(each.all(), each.otherRegions(regions)))
+        .findFirst();
   }
 
   /// Returns the statements that apply to an action.

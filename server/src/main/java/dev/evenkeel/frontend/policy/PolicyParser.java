@@ -34,8 +34,11 @@ final class PolicyParser {
   private static final Pattern ACTION = Pattern.compile("\\*|[a-z0-9-]+:[a-z0-9*?]+");
   private static final Pattern OWN_ACTION =
       Pattern.compile("\\*|(?:dynamodb|evenkeel|iam|sts|application-autoscaling):.*");
-  private static final List<String> LAMBDA_ACTIONS =
+
+  /// The only actions of their services that a request can need.
+  private static final List<String> BORROWED_ACTIONS =
       List.of(
+          "s3:getobject",
           "lambda:createeventsourcemapping",
           "lambda:deleteeventsourcemapping",
           "lambda:geteventsourcemapping",
@@ -59,7 +62,9 @@ final class PolicyParser {
     this.hasVariables = hasVariables;
   }
 
-  static List<Statement> parse(String text, Policy.Type type) throws InvalidPolicyException {
+  /// @param isStored see [OtherAccounts]
+  static List<Statement> parse(String text, Policy.Type type, boolean isStored)
+      throws InvalidPolicyException {
     Map<?, ?> document;
     try {
       document = object(JsonTree.read(text), "A policy");
@@ -81,9 +86,10 @@ final class PolicyParser {
       position++;
       Object sid = Objects.requireNonNullElse(statement.get("Sid"), "");
       require(sid.equals("") || sids.add(sid), "The Statement Ids in the policy are not unique");
-      parser
-          .statement(statement, "statement " + (sid.equals("") ? position : sid))
-          .ifPresent(statements::add);
+      String label = "statement " + (sid.equals("") ? position : sid);
+      for (Map<?, ?> form : isStored ? OtherAccounts.enforced(statement) : List.of(statement)) {
+        parser.statement(form, label).ifPresent(statements::add);
+      }
     }
     return List.copyOf(statements);
   }
@@ -110,9 +116,9 @@ final class PolicyParser {
     if (isRelevant) {
       return Optional.of(statement(given, label, isDeny, selected));
     }
-    boolean isOfLambda =
-        globs.stream().anyMatch(glob -> LAMBDA_ACTIONS.stream().anyMatch(glob::matches));
-    return isOfLambda ? lambdaStatement(given, label, isDeny, selected) : Optional.empty();
+    boolean isBorrowed =
+        globs.stream().anyMatch(glob -> BORROWED_ACTIONS.stream().anyMatch(glob::matches));
+    return isBorrowed ? borrowedStatement(given, label, isDeny, selected) : Optional.empty();
   }
 
   private Statement statement(
@@ -127,9 +133,9 @@ final class PolicyParser {
         conditions(given.get("Condition"), isDeny));
   }
 
-  /// Earlier releases have stored policies without checking their statements about Lambda. Those
-  /// that cannot be evaluated therefore stay valid, and allow as little as they could.
-  private Optional<Statement> lambdaStatement(
+  /// Earlier releases have stored policies without checking their statements about Lambda and S3.
+  /// Those that cannot be evaluated therefore stay valid, and allow as little as they could.
+  private Optional<Statement> borrowedStatement(
       Map<?, ?> given, String label, boolean isDeny, Statement.Selection<Glob> actions) {
     try {
       return Optional.of(statement(given, label, isDeny, actions));

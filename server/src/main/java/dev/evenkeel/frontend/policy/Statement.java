@@ -25,15 +25,26 @@ record Statement(
     return actions.patterns.stream().anyMatch(each -> each.matches(lower)) != actions.isNegated;
   }
 
-  boolean coversResource(String resource, Context context) {
+  boolean coversResource(Access access) {
     for (Template template : resources.patterns) {
-      @Nullable Glob glob = template.glob(context);
+      @Nullable Glob glob = template.glob(access.context());
       // A variable without a value must not widen an Allow.
-      if (glob == null ? resources.isNegated && !isDeny : glob.matchesArn(resource)) {
+      if (glob == null ? resources.isNegated && !isDeny : matches(glob, access)) {
         return !resources.isNegated;
       }
     }
     return resources.isNegated;
+  }
+
+  /// An import reads whatever its prefix has by then. A pattern that permits must therefore cover
+  /// every possible object, and one that restricts need cover only one.
+  private boolean matches(Glob glob, Access access) {
+    String resource = access.resource();
+    if (!access.isOfPrefix()) {
+      return glob.matchesArn(resource);
+    }
+    String prefix = resource.substring(0, resource.length() - 1);
+    return isDeny == resources.isNegated ? glob.matchesAllArns(prefix) : glob.matchesAnyArn(prefix);
   }
 
   /// Returns the first condition that does not hold, or null if all do.

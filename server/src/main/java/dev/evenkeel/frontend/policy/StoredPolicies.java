@@ -31,7 +31,7 @@ public final class StoredPolicies {
 
   private static Policy parse(Document document) {
     try {
-      return Policy.parse(document.text, document.type).boundTo(document.principalIds);
+      return Policy.parseStored(document.text, document.type).boundTo(document.principalIds);
     } catch (InvalidPolicyException e) {
       throw ApiException.internal("a stored policy cannot be enforced: " + e.reason());
     }

@@ -8,6 +8,7 @@ import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.file.DurableDirectories;
 import dev.evenkeel.platform.file.DurableFiles;
+import dev.evenkeel.platform.file.FileModes;
 import dev.evenkeel.platform.file.LockFile;
 import dev.evenkeel.platform.task.Lifecycle;
 import java.io.IOException;
@@ -152,7 +153,7 @@ public final class DataDirectory implements AutoCloseable {
     DurableFiles.delete(path.resolve(RESET));
   }
 
-  /// Durably creates the directory if necessary, without locking it.
+  /// Durably creates the directory if necessary and makes it private, without locking it.
   ///
   /// @return the absolute path
   /// @throws CommandException if it is not an Evenkeel directory, has another format or cannot be
@@ -162,6 +163,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       DurableDirectories.create(path);
       rejectForeign(path);
+      FileModes.makeTreePrivate(path);
       return path;
     } catch (IOException e) {
       throw unusable(path, e);
@@ -222,6 +224,12 @@ public final class DataDirectory implements AutoCloseable {
   /// Whether no node has started in a directory yet.
   public static boolean isNew(Path path) {
     return !Files.exists(path.resolve(MARKER));
+  }
+
+  /// Whether every start in a directory has ended before it stored any of a cluster's data.
+  public static boolean hasNoData(Path path) {
+    return Stream.of(CLUSTER, "node", "nodes", "log", "store", "zone-a")
+        .noneMatch(name -> Files.exists(path.resolve(name)));
   }
 
   public Path path() {

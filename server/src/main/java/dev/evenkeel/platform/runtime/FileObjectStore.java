@@ -4,6 +4,7 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.StoreFullException;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.FileModes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
@@ -61,12 +62,23 @@ public final class FileObjectStore implements ObjectStore {
     }
     quota.reserve(content.length);
     try {
+      createPrivate(root);
+      if (root.relativize(path).getNameCount() > 1) {
+        createPrivate(root.resolve(root.relativize(path).getName(0)));
+      }
       write(
           path, path.resolveSibling(path.getFileName() + "-" + UUID.randomUUID() + PART), content);
     } catch (IOException e) {
       String reason = String.valueOf(e.getMessage());
       boolean isFull = reason.contains("No space left") || reason.contains("quota exceeded");
       throw isFull ? new StoreFullException("the disk of " + root + " is full", e) : e;
+    }
+  }
+
+  private static void createPrivate(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      DurableDirectories.create(directory);
+      FileModes.makePrivate(directory);
     }
   }
 

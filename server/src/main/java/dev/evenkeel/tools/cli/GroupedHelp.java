@@ -56,6 +56,7 @@ record GroupedHelp(boolean isComplete) {
   private String options(Help help) {
     CommandSpec spec = help.commandSpec();
     List<OptionSpec> own = new ArrayList<>(spec.options());
+    own.removeIf(OptionSpec::hidden);
     HelpGroup.SETTINGS.forEach(group -> own.removeAll(find(spec, group.names(true))));
     return help.optionListExcludingGroups(own)
         + sections(

@@ -46,7 +46,7 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup(
               "Security",
               "cert key",
-              "node-cert node-key node-ca initial-key-id initial-key-secret initial-key-secret-file"
+              "node-cert node-key node-ca initial-key-id initial-key-secret-file"
                   + " private-monitoring monitoring-key-id monitoring-key-secret-file audit-log"
                   + " cors-origin allow-plaintext proxy-secret-file"),
           new HelpGroup(

@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.migrate;
 
 import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.FileModes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -43,6 +44,8 @@ final class Spool {
     this.end = end;
     this.synced = end;
     DurableDirectories.create(directory);
+    // The state directory may be an existing one that others can read.
+    FileModes.makePrivate(directory);
     try (DirectoryStream<Path> listing = Files.newDirectoryStream(directory, "[0-9]*")) {
       listing.forEach(file -> files.add(Long.parseLong(String.valueOf(file.getFileName()))));
     }

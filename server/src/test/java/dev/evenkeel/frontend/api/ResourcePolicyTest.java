@@ -110,13 +110,13 @@ final class ResourcePolicyTest {
         """
         { 'Statement' : { 'Resource': ['*'], 'Action': ['dynamodb:Query', 'dynamodb:GetItem'],
           'Condition': {'StringEquals': {'aws:PrincipalAccount': ['1']}}, 'Effect': 'allow', 'Sid': 'a',
-          'Principal': {'AWS': ['123456789012', 'arn:aws:iam::123456789012:root']} } }\
+          'Principal': {'AWS': ['000000000000', 'arn:aws:iam::000000000000:root']} } }\
         """
             .replace('\n', ' '));
     assertThat(shown())
         .contains(
             "{'Version':'2008-10-17','Statement':[{'Sid':'a','Effect':'Allow','Principal':{'AWS':"
-                + "'arn:aws:iam::123456789012:root'},'Action':['dynamodb:Query','dynamodb:GetItem'],"
+                + "'arn:aws:iam::000000000000:root'},'Action':['dynamodb:Query','dynamodb:GetItem'],"
                 + "'Resource':'*','Condition':{'StringEquals':{'aws:PrincipalAccount':'1'}}}]}");
   }
 
@@ -133,7 +133,7 @@ final class ResourcePolicyTest {
           null                                                                          | Invalid policy document: This text appears not to be a policy
           {'Statement':[]}                                                              | Invalid policy document: Could not parse the policy: Statement is empty!
           {'Statement':{'Effect':'Deny','Principal':'*','Action':['dynamodb:Fly','dynamodb:Scan','dynamodb:GetRecords'],'Resource':'*'}} | Invalid policy document: The following action names are invalid: "dynamodb:Fly", "dynamodb:GetRecords"
-          {'Statement':{'Effect':'Allow','Principal':{'AWS':'123456789012'},'Action':'dynamodb:ExecuteStatement','Resource':'*'}} | Invalid policy document: The following action names are invalid: "dynamodb:ExecuteStatement"
+          {'Statement':{'Effect':'Allow','Principal':{'AWS':'000000000000'},'Action':'dynamodb:ExecuteStatement','Resource':'*'}} | Invalid policy document: The following action names are invalid: "dynamodb:ExecuteStatement"
           {'Statement':{'Effect':'Deny','Principal':'*','Action':'s3:GetObject','Resource':'*'}} | Invalid policy document: Action field includes AWS services that are inconsistent with specified vendor
           {'Statement':[{}]} | Invalid policy document: Missing required field Effect
           {'Statement':{'Effect':'Deny','Principal':'*','Action':'a'}}                  | Invalid policy document: Missing required field Resource

@@ -18,9 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,24 +49,22 @@ class AccessKeysTest {
   }
 
   @Test
-  void copyThatIsLoadedDuringAnExchangeOfRemovalsLeavesAKey() throws IOException {
+  void copyThatIsLoadedDuringAnExchangeOfRemovalsGetsThem() throws IOException {
     AccessKeys keys = AccessKeys.open(directory, RealEnvironment.CLOCK);
     String removed = keys.add().id();
     Path file = directory.resolve("access-keys.json");
     Path copy = Files.copy(file, directory.resolve("copy"));
     keys.add();
     keys.remove(removed);
-    List<AccessKey> placeholders = new ArrayList<>();
 
-    keys.shareRemovals(
-        removals -> {
-          Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-          keys.refresh();
-          return removals;
-        },
-        placeholders::add);
+    keys.shareRemovals(removals -> {
+      Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+      keys.refresh();
+      return removals;
+    });
 
-    assertThat(keys.list()).isNotEmpty().isEqualTo(placeholders);
+    assertThat(keys.list()).isEmpty();
+    assertThat(keys.haveExisted()).isTrue();
   }
 
   @Test
@@ -226,7 +222,7 @@ class AccessKeysTest {
     assertThatThrownBy(archived::restoreOwn).isInstanceOf(IOException.class);
 
     archive.isUnreachable = false;
-    archived.save();
+    archived.restoreOwn();
 
     assertThat(found.list()).containsExactly(second);
   }

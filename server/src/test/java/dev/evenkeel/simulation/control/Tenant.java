@@ -18,7 +18,7 @@ final class Tenant {
   private static final long PROPAGATION_NANOS_MAX = 5 * Calls.SECOND;
   private static final String POLICY =
       AccessClient.policy(
-          "{'Effect':'Allow','Action':'dynamodb:*','Resource':'*','Condition':{'ForAllValues:StringEquals':{'dynamodb:LeadingKeys':'${aws:username}'}}}");
+          "{'Effect':'Allow','Action':'dynamodb:*','Resource':'*','Condition':{'ForAllValues:StringEquals':{'dynamodb:LeadingKeys':'${aws:username}'},'Null':{'dynamodb:LeadingKeys':'false'}}}");
 
   private final Calls calls;
 

@@ -364,4 +364,16 @@ class LauncherScriptTest {
         .contains("-Dsome=thing -XX:+UseZGC")
         .doesNotContain("-XX:+UseG1GC");
   }
+
+  @Test
+  void serverCreatesPrivateFiles() throws Exception {
+    program("jdk/bin/java", "#!/bin/sh\numask\n");
+    for (Map.Entry<String, String> masks : Map.of("022", "0077", "002", "0007").entrySet()) {
+      Process process =
+          new ProcessBuilder("sh", "-c", "umask " + masks.getKey() + "; packaging/run jdk . start")
+              .directory(directory.toFile())
+              .start();
+      assertThat(process.inputReader().readLine()).isEqualTo(masks.getValue());
+    }
+  }
 }

@@ -78,6 +78,7 @@ class RootCommandTest {
     assertThat(names(HelpGroup.SETTINGS, true))
         .containsExactlyInAnyOrderElementsOf(
             Stream.concat(SettingKeys.all().stream(), Stream.of(SettingKeys.CONFIG))
+                .filter(key -> !key.isSecret())
                 .map(SettingKey::name)
                 .toList());
     run("help", "all", "start");
@@ -291,36 +292,32 @@ class RootCommandTest {
 
   @Test
   void keysAreAddedListedAndRemoved() throws IOException {
-    assertThat(run("keys", "add")).isEqualTo(ExitCodes.OK);
+    assertThat(keys("add")).isEqualTo(ExitCodes.OK);
     String id = launcher.accessKeys().list().getFirst().id();
     assertThat(out()).contains("AWS_ACCESS_KEY_ID=" + id, "AWS_SECRET_ACCESS_KEY=");
-    assertThat(run("keys", "list")).isEqualTo(ExitCodes.OK);
+    assertThat(keys("list")).isEqualTo(ExitCodes.OK);
     assertThat(out()).contains(id);
-    assertThat(run("keys", "remove", id)).isEqualTo(ExitCodes.OK);
+    assertThat(keys("remove", id)).isEqualTo(ExitCodes.OK);
     assertThat(launcher.accessKeys().isEmpty()).isTrue();
-    assertThat(out()).contains("No access keys remain", "now accepts any credentials");
-    assertThat(run("keys", "remove", id)).isEqualTo(ExitCodes.FAILURE);
+    assertThat(out()).contains("No access keys remain", "rejects every request");
+    assertThat(keys("remove", id)).isEqualTo(ExitCodes.FAILURE);
     assertThat(err()).contains("access key " + id + " not found");
   }
 
-  @Test
-  void warnsThatANewDirectoryIsNotTheEndpoint() {
-    variables.put("AWS_ENDPOINT_URL_DYNAMODB", "https://localhost:8000");
-    run("keys", "add", "--data-dir", directory.toString());
-    assertThat(err()).isEmpty();
-    run("keys", "add", "--data-dir", directory.resolve("new").toString());
-    assertThat(err()).contains("not the endpoint");
+  private int keys(String... arguments) {
+    return run(
+        Stream.of(List.of("keys"), List.of(arguments), List.of("--data-dir=" + directory))
+            .flatMap(List::stream)
+            .toArray(String[]::new));
   }
 
   @Test
   void addsKeyWithGivenIdAndSecret() throws IOException {
-    assertThat(run("keys", "add", "--id", "builder", "--secret-env", "SECRET"))
-        .isEqualTo(ExitCodes.OK);
+    assertThat(keys("add", "--id", "builder", "--secret-env", "SECRET")).isEqualTo(ExitCodes.OK);
     assertThat(launcher.accessKeys().list()).extracting(AccessKey::secret).contains(SECRET);
     assertThat(out()).doesNotContain(SECRET);
-    assertThat(run("keys", "add", "--id", "builder")).isEqualTo(ExitCodes.USAGE);
-    assertThat(run("keys", "add", "--id", "b", "--secret-env", "SECRET"))
-        .isEqualTo(ExitCodes.USAGE);
+    assertThat(keys("add", "--id", "builder")).isEqualTo(ExitCodes.USAGE);
+    assertThat(keys("add", "--id", "b", "--secret-env", "SECRET")).isEqualTo(ExitCodes.USAGE);
     assertThat(run("keys")).isEqualTo(ExitCodes.USAGE);
   }
 
@@ -328,7 +325,7 @@ class RootCommandTest {
   void doesNotWarnWhileOtherKeysRemain() throws IOException {
     String id = launcher.accessKeys().add().id();
     launcher.accessKeys().add();
-    assertThat(run("keys", "remove", id)).isEqualTo(ExitCodes.OK);
+    assertThat(keys("remove", id)).isEqualTo(ExitCodes.OK);
     assertThat(out()).isEqualTo("removed " + id + "\n");
   }
 

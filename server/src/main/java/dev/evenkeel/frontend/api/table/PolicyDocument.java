@@ -243,7 +243,7 @@ final class PolicyDocument {
     throw malformed("This policy contains invalid Json");
   }
 
-  private static ApiException malformed(String why) {
+  static ApiException malformed(String why) {
     return ApiException.validation(INVALID + "Invalid policy document: " + why);
   }
 }

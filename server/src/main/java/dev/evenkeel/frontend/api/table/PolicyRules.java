@@ -18,6 +18,7 @@ import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.frontend.policy.Decision;
 import dev.evenkeel.frontend.policy.Policy;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 /// @param requiresAccessKey whether requests currently require an access key
 public record PolicyRules(
     BooleanSupplier requiresAccessKey, ClusterVersion version, Authorizer authorizer) {
-  private static final System.Logger LOG = System.getLogger(PolicyRules.class.getName());
-
   static final Shape<String> REVISION_ID = Shape.string(1, 255);
 
   /// The expected revision of a resource without a policy.
@@ -59,9 +58,10 @@ public record PolicyRules(
     if (before != null && before.equals(new ResourcePolicy(document, before.revision(), ids))) {
       return before;
     }
-    parsed
-        .warnings()
-        .forEach(warning -> LOG.log(System.Logger.Level.WARNING, "a table's policy: " + warning));
+    Optional<String> defect = authorizer.defect(parsed);
+    if (defect.isPresent()) {
+      throw PolicyDocument.malformed(defect.get());
+    }
     long revision = before == null ? nowMillis : Math.max(nowMillis, before.revision() + 1);
     return new ResourcePolicy(document, revision, ids);
   }

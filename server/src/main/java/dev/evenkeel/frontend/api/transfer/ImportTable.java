@@ -80,6 +80,7 @@ final class ImportTable implements Operation.Blocking {
   @Override
   public void needs(Members request, Needs needs) {
     needs.table(request.need(TABLE).text("TableName"));
+    needs.objects(request.need(SOURCE).need(BUCKET), request.need(SOURCE).get(PREFIX, ""));
   }
 
   @Override

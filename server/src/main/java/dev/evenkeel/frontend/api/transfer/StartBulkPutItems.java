@@ -79,6 +79,7 @@ record StartBulkPutItems(TableResolver tables, TransferRequests requests, Runnab
         .withAction("dynamodb:StartBulkOperation")
         .resource("dynamodb", BulkOperations.ALL, Context.EMPTY);
     needs.withAction("dynamodb:BulkPutItems").table(request.need(TABLE));
+    needs.objects(request.need(SOURCE).need(BUCKET), request.need(SOURCE).get(PREFIX, ""));
   }
 
   @Override

@@ -75,6 +75,7 @@ public final class CanaryCommand extends ObserverCommand {
         name("--name", name != null ? name : zone().isEmpty() ? "client" : "client-" + zone());
     List<Transport.Endpoint> endpoints = endpoints(client);
     String region = client.target().region();
+    receivers.takeSecretsFrom(context().variables());
     OutageAlarm alarm =
         new OutageAlarm(receivers.webhook(region), receivers.alertmanagers(region), this::log);
     Canary canary =

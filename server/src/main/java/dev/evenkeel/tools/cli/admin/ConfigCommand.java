@@ -13,6 +13,8 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.cluster.ClusterClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -171,7 +173,8 @@ public final class ConfigCommand {
     @Parameters(
         index = "1",
         paramLabel = "VALUE",
-        description = "The value, written as in the configuration file.")
+        description =
+            "The value, written as in the configuration file, or - to read a secret one from standard input.")
     private String value = "";
 
     Store(CommandContext context) {
@@ -179,8 +182,20 @@ public final class ConfigCommand {
     }
 
     @Override
-    protected int run(DynamoClient client) throws ClientException, InterruptedException {
-      return showChange(ClusterClient.of(client).read("SetSetting", "Name", name, "Value", value));
+    protected int run(DynamoClient client)
+        throws ClientException, CommandException, InterruptedException {
+      return showChange(
+          ClusterClient.of(client).read("SetSetting", "Name", name, "Value", value()));
+    }
+
+    private String value() throws CommandException {
+      try {
+        return value.equals("-")
+            ? new String(context().in().readAllBytes(), StandardCharsets.UTF_8).strip()
+            : value;
+      } catch (IOException e) {
+        throw CommandException.failure("cannot read the value: " + e.getMessage());
+      }
     }
   }
 

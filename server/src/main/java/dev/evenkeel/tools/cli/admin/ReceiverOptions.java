@@ -2,12 +2,14 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MonitoringSettings;
+import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.tools.push.Alertmanager;
 import dev.evenkeel.tools.push.Webhook;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -25,6 +27,21 @@ final class ReceiverOptions {
       split = ",",
       description = "Send the alarm from this machine to these Alertmanager instances.")
   private List<String> alertmanagers = new ArrayList<>();
+
+  /// For a process that keeps running: rejects credentials in flags, and defaults to the variables
+  /// of the server's settings.
+  void takeSecretsFrom(Map<String, String> variables) throws CommandException {
+    SettingKeys.ALARM_WEBHOOK.requireNoSecretIn(String.valueOf(webhook));
+    SettingKeys.ALERTMANAGER.requireNoSecretIn(String.join(",", alertmanagers));
+    String url = variables.getOrDefault(SettingKeys.ALARM_WEBHOOK.variable(), "");
+    if (webhook == null && !url.isEmpty()) {
+      webhook = url;
+    }
+    String urls = variables.getOrDefault(SettingKeys.ALERTMANAGER.variable(), "");
+    if (alertmanagers.isEmpty() && !urls.isEmpty()) {
+      alertmanagers = List.of(urls.split(",", -1));
+    }
+  }
 
   @Nullable AlarmReceiver webhook(String region) throws CommandException {
     return webhook == null

@@ -88,6 +88,9 @@ public final class Banner {
 
   private static String access(Launcher.Running node, Settings settings) {
     int keys = node.accessKeys();
+    if (keys == 0 && node.needsSignature()) {
+      return "closed, because no access key was restored; run 'evenkeel keys add' with this --data-dir";
+    }
     return switch (keys) {
       case 0 ->
           "no access keys: accepts any credentials"
@@ -100,7 +103,7 @@ public final class Banner {
   private static String tryIt(String endpoint, Settings settings, Launcher.Running node) {
     String command =
         "aws dynamodb list-tables --endpoint-url " + endpoint + " --region " + settings.region();
-    return node.accessKeys() == 0
+    return !node.needsSignature()
         ? "AWS_ACCESS_KEY_ID=any AWS_SECRET_ACCESS_KEY=any " + command
         : command;
   }

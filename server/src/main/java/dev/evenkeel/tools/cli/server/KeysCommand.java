@@ -64,6 +64,20 @@ public final class KeysCommand {
       return null;
     }
 
+    /// A key in a new directory would seem to work, because the real server may accept any key.
+    private void requireDirectory(Settings settings) throws CommandException {
+      boolean isNamed = settings.isConfigured(SettingKeys.DATA_DIR);
+      if (!Files.exists(settings.dataDirectory()) && !(isNamed && this instanceof Add)) {
+        throw CommandException.failure(
+            "data directory "
+                + settings.dataDirectory().toAbsolutePath()
+                + " not found; pass the server's --data-dir or --config"
+                + (this instanceof Add
+                    ? ", or '--data-dir " + settings.dataDirectory() + "' to create it"
+                    : ""));
+      }
+    }
+
     void print(String line) {
       context.out().println(line);
     }
@@ -71,23 +85,13 @@ public final class KeysCommand {
     @Override
     public Integer call() throws CommandException {
       Settings settings = options.reader(context).read();
+      requireDirectory(settings);
       try {
         @Nullable Feature needed = feature();
         if (needed != null) {
           launcher.require(needed, settings);
         }
-        boolean isNew = !Files.exists(settings.dataDirectory());
         run(launcher.accessKeys(settings));
-        if (isNew
-            && context.variables().keySet().stream()
-                .anyMatch(name -> name.startsWith("AWS_ENDPOINT_URL"))) {
-          context
-              .err()
-              .println(
-                  "This command used the new data directory "
-                      + settings.dataDirectory()
-                      + ", not the endpoint. For a cluster, run it on a node with --config.");
-        }
       } catch (IOException e) {
         throw CommandException.failure(String.valueOf(e.getMessage()));
       } catch (IllegalArgumentException e) {
@@ -208,7 +212,7 @@ public final class KeysCommand {
       print("removed " + id);
       if (keys.isEmpty()) {
         print(
-            "No access keys remain. A single process that listens on 127.0.0.1 now accepts any credentials; a cluster, or a server on another address, rejects every request.");
+            "No access keys remain. Without --allow-anonymous, the server rejects every request until you run 'evenkeel keys add'.");
       }
     }
   }

@@ -92,8 +92,13 @@ public interface Launcher {
       return null;
     }
 
-    /// Returns the number of access keys. With none, the node accepts any credentials.
+    /// Returns the number of access keys.
     int accessKeys();
+
+    /// Whether requests must be signed, which can be so without any key.
+    default boolean needsSignature() {
+      return accessKeys() > 0;
+    }
 
     /// Starts restoring a lost cluster's tables from the archive.
     ///

@@ -62,7 +62,9 @@ final class ReadyFile {
   void write(String endpoint) throws CommandException {
     written = endpoint + "\n";
     try {
-      DurableFiles.replace(path, written.getBytes(StandardCharsets.UTF_8));
+      // The server's umask would hide the file from a script that runs as another user.
+      DurableFiles.replace(
+          path, null, next -> Files.writeString(next, written).toFile().setReadable(true, false));
     } catch (IOException e) {
       throw cannotWrite(path, e);
     }

@@ -30,6 +30,8 @@ public final class SettingOptions {
   /// Values stay unparsed, because [SettingsReader] parses those of all sources in the same way.
   private static OptionSpec option(SettingKey<?> key) {
     OptionSpec.Builder option = OptionSpec.builder(key.flag()).description(key.help());
+    // An unknown option would be printed with its value, and without the alternative.
+    option.hidden(key.isSecret());
     return switch (key.kind()) {
       case VALUE, OPTIONAL -> option.paramLabel(key.label()).type(String.class).build();
       case LIST ->

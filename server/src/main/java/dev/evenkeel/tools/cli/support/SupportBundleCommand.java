@@ -3,6 +3,7 @@ package dev.evenkeel.tools.cli.support;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.NodeUrls;
@@ -18,7 +19,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -93,7 +93,9 @@ public final class SupportBundleCommand extends ClientCommand {
 
   private int write(Path file, Target target, Duration duration)
       throws IOException, ClientException, CommandException, InterruptedException {
-    OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+    OutputStream out =
+        Files.newOutputStream(
+            Files.createFile(file, DurableFiles.permissions(file, DurableFiles.PRIVATE)));
     try (out) {
       return collect(out, file.toString(), target, duration);
     } catch (IOException | ClientException | CommandException | InterruptedException e) {
