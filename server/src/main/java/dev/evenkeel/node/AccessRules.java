@@ -80,6 +80,12 @@ final class AccessRules {
             isRestoring);
     validate(rules.initialKey(), "initial");
     validate(settings.access().monitoringKey(), "monitoring");
+    if (settings.member() == null
+        && !isRestoring
+        && !settings.access().allowsAnonymous()
+        && AccessKeys.areRemovedIn(directory.resolve(DataDirectory.KEYS), keys)) {
+      throw noKeyRemains();
+    }
     if (rules.initialKey() == null
         && rules.requiresKeys()
         && !rules.restoresKeys
@@ -211,9 +217,13 @@ final class AccessRules {
           "all access keys of this cluster have been removed or lost; run 'evenkeel keys add' with the settings of a storage node, and start it again");
     }
     if (!isRestoring) {
-      throw CommandException.failure(
-          "the data directory has had access keys, but all have been removed or lost; run 'evenkeel keys add', or pass --allow-anonymous to accept any credentials");
+      throw noKeyRemains();
     }
+  }
+
+  private static CommandException noKeyRemains() {
+    return CommandException.failure(
+        "the data directory has had access keys, but all have been removed or lost; run 'evenkeel keys add', or pass --allow-anonymous to accept any credentials");
   }
 
   /// A router stores no keys.

@@ -16,6 +16,7 @@ import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.tools.cli.server.Banner;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,14 @@ class LostKeysTest {
     String added = keys().add().id();
     assertThat(startAndCallAsAStranger()).isEqualTo(REJECTED);
     keys().remove(added);
+    assertThat(
+            StartCheck.obstacles(
+                SettingsFixture.of(directory),
+                InetAddress.getLoopbackAddress(),
+                RealEnvironment.heap()))
+        .singleElement()
+        .asString()
+        .contains("--allow-anonymous");
     assertThatThrownBy(this::startAndCallAsAStranger).hasMessageContaining("--allow-anonymous");
     assertThat(startAndCallAsAStranger("allow-anonymous=true")).isEqualTo("OK");
   }

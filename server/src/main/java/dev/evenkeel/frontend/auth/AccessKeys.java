@@ -96,6 +96,13 @@ public final class AccessKeys {
         .read().keys().keySet().stream().anyMatch(AccessKeys::isListed);
   }
 
+  /// Whether `directory` has had keys, and all of them have been removed.
+  public static boolean areRemovedIn(Path directory, EncryptionKeys encryption) throws IOException {
+    KeyRing all = new KeyFiles(directory, new SecureRandom(), () -> encryption).read();
+    return all.changes().keySet().stream().anyMatch(AccessKeys::isListed)
+        && all.keys().keySet().stream().noneMatch(AccessKeys::isListed);
+  }
+
   /// Whether `directory` had a key file, which is now missing.
   public static boolean areLostIn(Path directory) {
     return new KeyFiles(directory, new SecureRandom(), () -> EncryptionKeys.NONE).isLost();
