@@ -15,7 +15,6 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.JsonLines;
-import dev.evenkeel.platform.telemetry.LogLevel;
 import dev.evenkeel.platform.telemetry.Logs;
 import dev.evenkeel.platform.telemetry.RecentLogs;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -39,10 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeLauncher implements Launcher {
   @Override
   public Running start(Settings settings, Consumer<Runnable> stoppable) throws CommandException {
-    Logs.toStandardError(new JsonLines(), settings.monitoring().logLevel());
-    // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
-    // library.
-    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+    configureLogs(settings);
     RecentLogs.install();
     AesGcm.warnIfAffected();
     InetAddress address = resolve(settings.bind());
@@ -54,9 +50,15 @@ public final class NodeLauncher implements Launcher {
 
   @Override
   public List<String> check(Settings settings) throws CommandException {
-    Logs.toStandardError(new JsonLines(), LogLevel.ERROR);
-    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+    configureLogs(settings);
     return StartCheck.obstacles(settings, resolve(settings.bind()), RealEnvironment.heap());
+  }
+
+  private static void configureLogs(Settings settings) {
+    Logs.toStandardError(new JsonLines(), settings.monitoring().logLevel());
+    // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
+    // library.
+    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
   }
 
   private static Running openNodes(

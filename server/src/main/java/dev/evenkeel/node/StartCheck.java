@@ -65,8 +65,9 @@ final class StartCheck {
     for (Settings region : stored) {
       check.run(() -> DirectoryStart.check(region));
     }
-    if (settings.access().auditLog() != null) {
-      check.run(() -> AccessWiring.checkAuditLog(settings.access().auditLog()));
+    @Nullable Path auditLog = settings.access().auditLog();
+    if (auditLog != null) {
+      check.run(() -> AccessWiring.checkAuditLog(auditLog));
     }
     check.run(() -> requireMemory(stored, heap));
     return List.copyOf(check.obstacles);

@@ -10,10 +10,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `aws:SourceIp` behind a load balancer, and the monitoring key of the settings.
+@Tag("extended")
 class ClientAddressTest {
   private static final String SECRET = "the-balancer's-secret";
   private static final String NEXT_SECRET = "the-balancer's-next-secret";

@@ -11,8 +11,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,7 +82,9 @@ class StartCheckTest {
   void runsBesideANodeAndChangesNothing() throws Exception {
     Path data = root.resolve("data");
     String directory = "--data-dir=" + data;
-    try (KeyedNode node = new KeyedNode(data, "zones=1")) {
+    String archive = "archive=file:" + root.resolve("archive");
+    shell.variables.put("EVENKEEL_ARCHIVE", "file:" + root.resolve("archive"));
+    try (KeyedNode node = new KeyedNode(data, "zones=1", archive)) {
       node.root().createTable("orders", "").ok();
       String port = "--port=" + node.root().endpoint().getPort();
 
@@ -103,14 +106,20 @@ class StartCheckTest {
       assertThat(node.root().read("orders")).isEqualTo("OK");
     }
 
+    Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
     Map<Path, String> before = files();
     Heap tiny = Heap.of(Heap.REPLICA_BYTES, () -> 0);
     assertThat(
             StartCheck.obstacles(
-                SettingsFixture.of(data, "zones=1"), InetAddress.getLoopbackAddress(), tiny))
+                SettingsFixture.of(data, "zones=1", archive),
+                InetAddress.getLoopbackAddress(),
+                tiny))
         .singleElement()
         .asString()
         .matches(".* has [2-9] replicas.* start with --memory .*");
+    assertThat(shell.run("start", "--check", directory, "--archive=file:" + root.resolve("typo")))
+        .isOne();
+    assertThat(shell.err()).contains("typo");
     assertThat(files()).isEqualTo(before);
 
     Files.writeString(data.resolve("evenkeel.format"), "evenkeel data directory, format 999");
@@ -125,10 +134,12 @@ class StartCheckTest {
   }
 
   private Map<Path, String> files() throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      return files.collect(
-          Collectors.toMap(
-              file -> file, file -> file.toFile().lastModified() + " " + file.toFile().length()));
+    Map<Path, String> files = new TreeMap<>();
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Path file : all.toList()) {
+        files.put(file, Files.readAttributes(file, "unix:mode,size,lastModifiedTime").toString());
+      }
     }
+    return files;
   }
 }

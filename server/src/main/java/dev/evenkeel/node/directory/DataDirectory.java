@@ -170,6 +170,17 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /// Works like [#requireValid] for an existing directory, but changes nothing.
+  static Path inspect(Path given) throws CommandException {
+    Path path = given.toAbsolutePath().normalize();
+    try {
+      rejectForeign(path);
+      return path;
+    } catch (IOException e) {
+      throw unusable(path, e);
+    }
+  }
+
   /// Works like [#requireValid], for a directory that holds several regions.
   public static Path requireForRegions(Path given) throws CommandException {
     Path path = requireValid(given);

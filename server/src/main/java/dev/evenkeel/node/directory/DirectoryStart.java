@@ -32,7 +32,7 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
 
   /// Fails if an existing directory shows that the node must not start. Needs no lock.
   public static void check(Settings settings) throws IOException, CommandException {
-    decide(DataDirectory.requireValid(settings.dataDirectory()), settings).requireStartable();
+    decide(DataDirectory.inspect(settings.dataDirectory()), settings).requireStartable();
     requireSameArchive(settings);
   }
 
