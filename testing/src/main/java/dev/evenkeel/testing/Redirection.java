@@ -3,12 +3,10 @@ package dev.evenkeel.testing;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides where the SDK's requests for DynamoDB go once this JVM has created an extension.
@@ -45,20 +43,24 @@ final class Redirection {
     if (IS_ON.getAndSet(true)) {
       return;
     }
-    Stream.of(
-            Stream.of(PLACEHOLDER, System.getProperty("aws.endpointUrl")),
-            PROPERTIES.stream().map(System::getProperty),
-            Stream.of("", "_DYNAMODB", "_DYNAMODB_STREAMS")
-                .map(service -> System.getenv("AWS_ENDPOINT_URL" + service)))
-        .flatMap(urls -> urls)
-        .filter(Objects::nonNull)
-        .forEach(url -> DEFAULTS.add(origin(url)));
+    addDefault(PLACEHOLDER);
+    addDefault(System.getProperty("aws.endpointUrl"));
+    PROPERTIES.forEach(name -> addDefault(System.getProperty(name)));
+    for (String service : List.of("", "_DYNAMODB", "_DYNAMODB_STREAMS")) {
+      addDefault(System.getenv("AWS_ENDPOINT_URL" + service));
+    }
     PROPERTIES.forEach(name -> System.setProperty(name, PLACEHOLDER));
     System.setProperty("aws.accessKeyId", "any");
     System.setProperty("aws.secretAccessKey", "any");
     System.clearProperty("aws.sessionToken");
     if (System.getProperty("aws.region", System.getenv("AWS_REGION")) == null) {
       System.setProperty("aws.region", "local");
+    }
+  }
+
+  private static void addDefault(@Nullable String url) {
+    if (url != null) {
+      DEFAULTS.add(origin(url));
     }
   }
 

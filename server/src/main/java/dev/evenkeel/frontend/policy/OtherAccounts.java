@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.policy;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,11 @@ final class OtherAccounts {
     return switch (given) {
       case null -> null;
       case Map<?, ?> members -> members(members, isReplaced);
-      case List<?> values -> values.stream().map(each -> value(name, each, isReplaced)).toList();
+      case List<?> values -> {
+        List<@Nullable Object> all = new ArrayList<>();
+        values.forEach(each -> all.add(value(name, each, isReplaced)));
+        yield all;
+      }
       default -> isReplaced ? own(name, given) : given;
     };
   }

@@ -74,7 +74,7 @@ class RouterAloneTest {
       TagResource {"ResourceArn":"$TableArn","Tags":[{"Key":"k","Value":"v"}]}
       ListTagsOfResource {"ResourceArn":"$TableArn"}
       UntagResource {"ResourceArn":"$TableArn","TagKeys":["k"]}
-      PutResourcePolicy {"ResourceArn":"$TableArn","Policy":"{\\"Version\\":\\"2012-10-17\\",\\"Statement\\":[{\\"Effect\\":\\"Allow\\",\\"Principal\\":{\\"AWS\\":\\"111122223333\\"},\\"Action\\":\\"dynamodb:GetItem\\",\\"Resource\\":\\"*\\"}]}"}
+      PutResourcePolicy {"ResourceArn":"$TableArn","Policy":"{\\"Version\\":\\"2012-10-17\\",\\"Statement\\":[{\\"Effect\\":\\"Allow\\",\\"Principal\\":{\\"AWS\\":\\"000000000000\\"},\\"Action\\":\\"dynamodb:GetItem\\",\\"Resource\\":\\"*\\"}]}"}
       GetResourcePolicy {"ResourceArn":"$TableArn"}
       DeleteResourcePolicy {"ResourceArn":"$TableArn"}
       UpdateContinuousBackups {"TableName":"tab","PointInTimeRecoverySpecification":{"PointInTimeRecoveryEnabled":true}}
