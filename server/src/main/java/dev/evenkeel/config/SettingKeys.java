@@ -196,7 +196,7 @@ public final class SettingKeys {
           "DURATION",
           "4h",
           value -> value.durationUpTo(1),
-          "Time after its first record at which a stream's shard is closed and gets a child; 0 for never (default: {default}, or 0 for data from before release 0.6.0).");
+          "Time after its first use at which a stream's shard is closed and gets a child; 0 for never (default: {default}, or 0 in a single process without access keys).");
 
   public static final SettingKey<Duration> TTL_DELAY =
       define(

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param partitions the minimum number of partitions of new tables and global indexes
 /// @param partitionBytesMax the size at which a partition is split; 0 for no limit
 /// @param copiedPerSecond the maximum bytes per second that each node fetches to rebuild replicas
-/// @param shardLifetime zero if shards do not roll over; null if the cluster's age decides
+/// @param shardLifetime zero if shards do not roll over; null for the default
 /// @param ttlDelay how long an expired item stays
 /// @param capacity whether table throughput limits are enforced
 /// @param archive where backups are stored

@@ -455,7 +455,9 @@ final class ArchiveWiring {
     archiver.start(runner);
     references = new ReferenceReplicas(context, archiver);
     HeldSnapshots held = lifecycle.add(new HeldSnapshots());
-    LiveOutcomes outcomes = new LiveOutcomes(environment, router, region.catalogue()::ledger);
+    LiveOutcomes outcomes =
+        new LiveOutcomes(
+            environment, router, region.catalogue()::ledger, region.localNodes()::trustedTime);
     runner.start(new BackupPositioner(context, held, outcomes).task());
     runner.start(new BackupWriter(context, held, references).task());
     lifecycle.add(new Preloader(context)).start();

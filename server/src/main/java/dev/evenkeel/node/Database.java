@@ -82,7 +82,7 @@ public final class Database implements AutoCloseable {
   ///   multi-node cluster
   /// @param partitions the minimum partition count of new tables and indexes
   /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
-  /// @param shardLifetime zero if shards do not roll over; null if the cluster's age decides
+  /// @param shardLifetime zero if shards do not roll over; null for the default
   /// @param ttlDelay how long an expired item stays
   /// @param capacity whether table throughput limits are enforced
   /// @param archive the archive for logs and backups; null if there is none

@@ -39,7 +39,6 @@ import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.alarm.BudgetRules;
-import dev.evenkeel.control.autoadmin.table.RolloverDecision;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
@@ -48,11 +47,13 @@ import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
+import dev.evenkeel.service.stream.ShardRollover;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -72,11 +73,14 @@ public record LiveOptions(
     Supplier<ArchiveOptions> archive,
     Supplier<MonitoringOptions> monitoring,
     Supplier<Duration> slowRequest) {
-  /// @param rollsShards whether shards roll over in this cluster unless that is configured
-  static LiveOptions of(Database.Options own, boolean rollsShards) {
-    Duration shardLifetime =
-        Objects.requireNonNullElse(
-            own.shardLifetime(), rollsShards ? RolloverDecision.LIFETIME : Duration.ZERO);
+  /// @param isForDevelopment whether this is a single process without access keys
+  static LiveOptions of(Database.Options own, BooleanSupplier isForDevelopment) {
+    // Local tools such as serverless-offline list the shards only once.
+    Supplier<Duration> shardLifetime =
+        () ->
+            Objects.requireNonNullElse(
+                own.shardLifetime(),
+                isForDevelopment.getAsBoolean() ? Duration.ZERO : ShardRollover.LIFETIME);
     LiveSettings settings = own.settings();
     Supplier<Duration> scrubInterval = settings.follow(SCRUB_INTERVAL, own.scrub().interval());
     Supplier<Duration> slowRequest = settings.follow(SLOW_REQUEST, own.monitoring().slowRequest());
@@ -84,7 +88,7 @@ public record LiveOptions(
         settings.follow(TABLES_MAX, own.tablesMax()),
         settings.follow(PARTITIONS, own.partitions()),
         settings.follow(PARTITION_MAX, own.partitionBytesMax()),
-        settings.follow(SHARD_LIFETIME, shardLifetime),
+        settings.followChanging(SHARD_LIFETIME, shardLifetime),
         settings.follow(TTL_DELAY, own.ttlDelay()),
         () -> own.scrub().withInterval(scrubInterval.get()),
         archive(

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -119,6 +120,18 @@ public final class LiveSettings implements ProcessSettings {
     return follow(key, key.parser(), own);
   }
 
+  /// Like [#follow], for a setting whose default can change while the process runs.
+  <T> Supplier<T> followChanging(SettingKey<T> key, Supplier<T> own) {
+    AtomicReference<Live<T>> live = new AtomicReference<>(follow(key, key.parser(), own.get()));
+    return () -> {
+      T now = own.get();
+      if (!now.equals(Objects.requireNonNull(live.get()).own)) {
+        live.set(follow(key, key.parser(), now));
+      }
+      return Objects.requireNonNull(live.get()).get();
+    };
+  }
+
   /// Like [#follow], for a setting that can be unset. Storing an empty value unsets it.
   <T> Supplier<Optional<T>> followOptional(SettingKey<T> key, @Nullable T own) {
     return follow(
@@ -127,7 +140,7 @@ public final class LiveSettings implements ProcessSettings {
         Optional.ofNullable(own));
   }
 
-  private <T> Supplier<T> follow(SettingKey<?> key, SettingKey.Parser<T> parser, T own) {
+  private <T> Live<T> follow(SettingKey<?> key, SettingKey.Parser<T> parser, T own) {
     lock.lock();
     try {
       Live<T> live = new Live<>(key, parser, own);

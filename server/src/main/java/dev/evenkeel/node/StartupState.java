@@ -11,7 +11,6 @@ import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.autoadmin.table.Bootstrap;
 import dev.evenkeel.control.autoadmin.table.CapacityDecision;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
-import dev.evenkeel.control.autoadmin.table.RolloverDecision;
 import dev.evenkeel.control.memory.HeapLimits;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.rpc.ClusterId;
@@ -31,14 +30,12 @@ import java.util.random.RandomGenerator;
 /// The state that must be read from the system partition before any request is served.
 ///
 /// @param enforces whether table throughput limits are enforced
-/// @param rollsShards see [RolloverDecision]
 record StartupState(
     String regionId,
     ClusterVersion version,
     Catalogue catalogue,
     Tombstones tombstones,
     boolean enforces,
-    boolean rollsShards,
     RegionHistory history,
     ArchiveRecords archiveRecords,
     SettingStore settings) {
@@ -69,7 +66,6 @@ record StartupState(
     Tombstones tombstones = new Tombstones(system);
     tombstones.initialize();
     boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
-    boolean rollsShards = RolloverDecision.isDefault(system, cluster.versionMin());
     LedgerBootstrap.decide(system, options.partitions());
     HeapLimits.requireLoadable(system, heap);
     Catalogue catalogue = Catalogue.open(system);
@@ -86,7 +82,6 @@ record StartupState(
         catalogue,
         tombstones,
         enforces,
-        rollsShards,
         history,
         new ArchiveRecords(system, history, time, options.retention()),
         new SettingStore(system, catalogue, options.settings()::apply));

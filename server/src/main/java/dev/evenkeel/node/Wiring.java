@@ -105,8 +105,6 @@ import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.backup.RestoreJobs;
-import dev.evenkeel.service.expiry.ExpiryBackfiller;
-import dev.evenkeel.service.expiry.ExpirySweeper;
 import dev.evenkeel.service.expiry.TableSweep;
 import dev.evenkeel.service.index.BackfillJobs;
 import dev.evenkeel.service.index.IndexOptions;
@@ -148,6 +146,7 @@ final class Wiring {
   private final RequestRouter router;
   private final SystemPartition system;
   private final StartupState startupState;
+  private final RetentionWiring retention;
   private final Catalogue catalogue;
   private final RegionView region;
   private final Heap heap;
@@ -185,7 +184,8 @@ final class Wiring {
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
-    this.live = LiveOptions.of(options, startupState.rollsShards());
+    this.live = LiveOptions.of(options, this::isForDevelopment);
+    this.retention = new RetentionWiring(environment, options.telemetry(), nodes, startupState);
     this.catalogue = startupState.catalogue();
     this.testing = new TestWiring(environment, catalogue, nodes, options);
     this.region = new RegionView(nodes, zones, catalogue);
@@ -231,7 +231,8 @@ final class Wiring {
     this.triggers = newTriggers();
     this.transfers =
         new TransferWiring(
-            new TransferStore(system, options.retention().tokens()), triggers.context().identity());
+            new TransferStore(system, options.retention().tokens(), nodes::trustedTime),
+            triggers.context().identity());
   }
 
   private ArchiveWiring newArchiving(ArchiveWiring.Options archive) throws IOException {
@@ -281,6 +282,7 @@ final class Wiring {
                 autoadmin.deleted(),
                 router,
                 nodes.peers().agreedTime(),
+                nodes::trustedTime,
                 options.retention().streams(),
                 heap.cache()),
             arns,
@@ -331,7 +333,11 @@ final class Wiring {
                 region,
                 scrub::problems,
                 disaster.archive()::problems,
-                List.of(global.status()::symptoms, triggers::symptoms, schedules::symptoms)));
+                List.of(
+                    global.status()::symptoms,
+                    triggers::symptoms,
+                    schedules::symptoms,
+                    retention.clock()::symptoms)));
 
     List<Operation> admin =
         adminOperations(
@@ -363,6 +369,10 @@ final class Wiring {
         () -> testing.onInitialized(indexWait, limits));
   }
 
+  private boolean isForDevelopment() {
+    return !isMultiProcess && !options.endpoint().requiresAccessKey().getAsBoolean();
+  }
+
   private boolean enforces() {
     return startupState.enforces() && !testing.isSuspended();
   }
@@ -387,6 +397,7 @@ final class Wiring {
     TransactionService transactions =
         TransactionService.of(
             environment,
+            nodes::trustedTime,
             options.telemetry(),
             () -> nodes.stream().flatMap(node -> node.needingMaintenance().stream()),
             router,
@@ -504,7 +515,7 @@ final class Wiring {
         catalogue,
         system,
         escrow(archive),
-        nodes.peers().time());
+        nodes::trustedTime);
   }
 
   private KeyEscrow escrow(ArchiveWiring archive) {
@@ -559,22 +570,12 @@ final class Wiring {
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
     List<Predicate<StorageReplica>> isConsumed =
-        new RetentionWiring(environment, nodes, startupState)
-            .start(runner, propagator, options.retention(), live.shardLifetime());
+        retention.start(runner, propagator, options.retention(), live.shardLifetime());
     if (storesReplicas()) {
       autoadmin.start(runner, nodeRegistry, isConsumed);
     }
-    runner.start(
-        new ExpirySweeper(
-                environment,
-                options.telemetry(),
-                nodes,
-                catalogue,
-                scheduler,
-                live.ttlDelay(),
-                testing::holdsExpiry)
-            .task());
-    runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
+    retention.startExpiry(
+        runner, router, scheduler, live.ttlDelay(), testing, this::isForDevelopment);
   }
 
   private Dispatcher operations(
@@ -669,6 +670,7 @@ final class Wiring {
                         time)),
                 monitoring.operations(),
                 settings.all(),
+                retention.clock().all(),
                 iam.adminOperations(global::pairingSecrets),
                 global.adminOperations())
             .flatMap(List::stream)

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.evenkeel.platform.deletion.TrustedTime;
+import dev.evenkeel.platform.environment.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,6 +55,47 @@ class ArchitectureTest {
     Set<String> exempt =
         banned == BannedCalls.DEFAULT_LOCALE_AND_ZONE ? Set.of() : Blueprint.OUTSIDE;
     assertThat(HOUSE.calls(banned, exempt)).isEmpty();
+  }
+
+  /// A wall clock may be days ahead, so deletions follow `TrustedTime`. In the packages that delete
+  /// data, only these classes read another clock, to stamp, report or schedule something.
+  @Test
+  void deletionsDoNotFollowTheWallClock() {
+    Pattern deleting =
+        Pattern.compile(
+            ".*\\.(deletion|expiry|archive|transaction|storagenode|service\\.stream|autoadmin\\.table)");
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> deleting.matcher(type.getPackageName()).matches())
+                .filter(type ->
+                    type.getMethodCallsFromSelf().stream()
+                        .anyMatch(call ->
+                            call.getName().startsWith("wallMi")
+                                && call.getTargetOwner().isAssignableTo(Clock.class)
+                                && !call.getTargetOwner().isEquivalentTo(TrustedTime.class)))
+                .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
+        .containsOnly(
+            "ArchiveAuditor",
+            "ArchiveCleaner",
+            "ArchiveRecords",
+            "ArchiveSession",
+            "AuditRound",
+            "ClockSteps",
+            "Coordinator",
+            "ExpiredHistory",
+            "GroupArchiver",
+            "Journal",
+            "LatestStates",
+            "Ledger",
+            "LocalStream",
+            "LogArchiver",
+            "RecoveryWindowCache",
+            "ShardRollover",
+            "StreamReader",
+            "SuspendDetector",
+            "TableLifecycle",
+            "TableSweep",
+            "TrustedTime");
   }
 
   @Test

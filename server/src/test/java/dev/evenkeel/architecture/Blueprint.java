@@ -102,10 +102,11 @@ final class Blueprint {
         "replication.vector",
         "replication.partition",
         "cluster.admission",
-        "engine.wal");
+        "engine.wal",
+        "platform.deletion");
     allow("replication.storagenode", "replication.replica", "cluster.memds");
 
-    allow("service.transaction", "cluster.router");
+    allow("service.transaction", "cluster.router", "platform.deletion");
     allow("service.stream", "replication.storagenode", "cluster.catalogue", "data.stream");
     allow("service.expiry", "replication.storagenode", "cluster.catalogue");
     allow("service.index", "replication.storagenode", "cluster.catalogue");

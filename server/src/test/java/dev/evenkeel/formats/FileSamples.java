@@ -9,14 +9,17 @@ import dev.evenkeel.engine.wal.SegmentSamples;
 import dev.evenkeel.frontend.auth.KeySamples;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.ReceiverFile;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.replication.storagenode.TrustedTimeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -36,6 +39,10 @@ final class FileSamples {
           case "evenkeel.format", "cluster" -> identity(name, bytes);
           case "alarm-receivers" -> receivers(name, bytes);
           case CrashGuard.FILE -> new Decoded(text).writesText(text, () -> text);
+          case TrustedTimeFile.NAME -> {
+            TrustedTime.State state = Objects.requireNonNull(TrustedTimeFile.parse(text));
+            yield new Decoded(state).writesText(text, () -> TrustedTimeFile.format(state));
+          }
           case "master.key" -> KeySamples.masterKey(bytes);
           case "access-keys.json" -> KeySamples.file(bytes);
           default -> SegmentSamples.file(name, bytes);

@@ -149,6 +149,11 @@ class GoldenFilesTest {
             .forEach(match -> constants.add(type + match.group(1)));
       }
     }
-    assertThat(constants).hasSameElementsAs(SystemRecordSamples.CODECS.values());
+    // The samples themselves decode the records that the server no longer reads.
+    assertThat(constants)
+        .hasSameElementsAs(
+            SystemRecordSamples.CODECS.values().stream()
+                .filter(each -> !each.startsWith("formats."))
+                .toList());
   }
 }

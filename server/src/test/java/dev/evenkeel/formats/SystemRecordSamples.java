@@ -69,12 +69,16 @@ final class SystemRecordSamples {
           Map.entry("nodes", "control.membership.NodeRegistry#CODEC"),
           Map.entry("placement/*", "control.autoadmin.table.Placement#CODEC"),
           Map.entry("ledger", "cluster.catalogue.LedgerRecord#CODEC"),
-          Map.entry("shard-rollover", "control.autoadmin.table.RolloverDecision#CODEC"),
+          Map.entry("shard-rollover", "formats.SystemRecordSamples#SHARD_ROLLOVER"),
           Map.entry("capacity", "control.autoadmin.table.CapacityDecision#CODEC"));
 
   /// The pages of a running cluster by key, as far as they were decoded. If this is unbound, a
   /// record refers to the golden pages.
   static final ScopedValue<Map<String, BinaryItem>> LIVE_PAGES = ScopedValue.newInstance();
+
+  /// Release 0.6.0 stored this record, which nothing reads any more.
+  static final Codec<Boolean> SHARD_ROLLOVER =
+      new Codec<>(value -> new ItemFields().put("default", value), item -> item.bool("default"));
 
   private SystemRecordSamples() {}
 

@@ -45,7 +45,7 @@ public record ChangeLog(ReplicaView table, List<Change> records) {
       throw violation("has no image in", record);
     }
     Write put = table.put(record.key(), record.before());
-    long clock = table.dataset.highestClock(period.to());
+    long clock = table.dataset.highestTrusted(period.to());
     if (!(record.isExpiry()
         ? put.expires <= clock
         : table.mayBeAbsent(put.key, period, List.of(put), clock))) {

@@ -64,6 +64,14 @@ public final class Dataset {
     return keys;
   }
 
+  /// Returns the highest time by which any region may have expired items by then.
+  long highestTrusted(long until) {
+    return clocks.stream()
+        .mapToLong(clock -> clock.highestTrusted(new Period(0, until)))
+        .max()
+        .orElseThrow();
+  }
+
   /// Returns the highest time that any region's clock had shown by then.
   long highestClock(long until) {
     return clocks.stream()

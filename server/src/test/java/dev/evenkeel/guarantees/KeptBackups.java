@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that a region deletes a backup automatically only after its retention has ended, and the
 /// operator has had time to notice.
@@ -69,6 +70,21 @@ public final class KeptBackups {
     listed.clear();
   }
 
+  /// Checks a backup that the region lists as expired. An operator may delete it at once.
+  public void checkExpired(String id, long now) {
+    @Nullable Listed backup = listed.get(id);
+    Guarantee.KEPT.require(
+        backup == null || expiredFor(backup, now) > 0, "a backup has expired early:", backup);
+  }
+
+  private long expiredFor(Listed backup, long now) {
+    return clock.spanOf(
+        (time, shown) ->
+            shown - backup.created
+                >= (backup.isFinal ? FINAL_MICROS : retention(backup.schedule(), time)),
+        now);
+  }
+
   /// Checks that every backup which has left the list was allowed to.
   public void check(List<Listed> all, long now) {
     Map<String, Listed> gone = new TreeMap<>(listed);
@@ -79,12 +95,7 @@ public final class KeptBackups {
     for (Listed backup : gone.values()) {
       Guarantee.KEPT.require(!kept.contains(backup.id), "a kept backup was deleted:", backup);
       Guarantee.KEPT.require(
-          clock.spanOf(
-                  (time, shown) ->
-                      shown - backup.created
-                          >= (backup.isFinal ? FINAL_MICROS : retention(backup.schedule(), time)),
-                  now)
-              >= waitMicros,
+          expiredFor(backup, now) >= waitMicros,
           "a backup was deleted before it had expired for long enough:",
           backup);
       Guarantee.KEPT.require(

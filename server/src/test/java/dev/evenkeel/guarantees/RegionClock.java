@@ -14,11 +14,30 @@ public final class RegionClock {
   /// The precision of a reported time.
   public static final long TOLERANCE = Period.SECOND;
 
+  /// How early a wrong clock may delete data.
+  private static final long EARLY_MAX = 300 * Period.SECOND;
+
   /// How far the clocks are ahead of the clients' clock, by the time from which that applies.
   private final NavigableMap<Long, Long> offsets = new TreeMap<>();
 
+  /// The same for the right time.
+  private final NavigableMap<Long, Long> rightOffsets = new TreeMap<>();
+
   public RegionClock(long offset) {
     offsets.put(0L, offset);
+    rightOffsets.put(0L, offset);
+  }
+
+  /// Records that the right time has advanced for good.
+  public void advance(long now, long offset) {
+    set(now, offset);
+    rightOffsets.put(now, offset);
+  }
+
+  /// Returns an upper bound of the time by which the region may have expired data.
+  long highestTrusted(Period period) {
+    long right = period.to() + rightOffsets.floorEntry(period.to()).getValue();
+    return Math.min(highest(period), right + EARLY_MAX + TOLERANCE);
   }
 
   public void set(long now, long offset) {
@@ -99,7 +118,7 @@ public final class RegionClock {
                 && shown < shownAt(step));
   }
 
-  /// A condition on a time of the clients, and the most that a clock of the region then showed.
+  /// A condition on a time of the clients, and the time by which data may then have expired.
   public interface Condition {
     boolean holds(long time, long shown);
   }
@@ -110,7 +129,8 @@ public final class RegionClock {
     LongSummaryStatistics times =
         LongStream.iterate(now, time -> time >= 0, time -> time - TOLERANCE)
             .filter(time ->
-                condition.holds(time, highest(new Period(Math.max(0, time - TOLERANCE), time))))
+                condition.holds(
+                    time, highestTrusted(new Period(Math.max(0, time - TOLERANCE), time))))
             .summaryStatistics();
     return times.getCount() == 0 ? 0 : times.getMax() - times.getMin() + 2 * TOLERANCE;
   }

@@ -156,12 +156,13 @@ public final class ReplicaView {
   /// Checks a copy and its transactions, in a restored table whose TTL has deleted items since.
   public void checkRestored(
       Map<String, String> items, Period period, RegionClock restored, long now) {
-    long highestClock = Math.max(restored.highest(new Period(0, now)), dataset.highestClock(now));
+    long highestTrusted =
+        Math.max(restored.highestTrusted(new Period(0, now)), dataset.highestTrusted(now));
     Set<Write> parts = transactions(items);
     Predicate<Write> isDue = each -> each.hasArrived(this, period.from()) || parts.contains(each);
     for (String key : dataset.keys(items)) {
       List<Write> due = dataset.writes(key).stream().filter(isDue).toList();
-      if (items.containsKey(key) || !mayBeAbsent(key, period, due, highestClock)) {
+      if (items.containsKey(key) || !mayBeAbsent(key, period, due, highestTrusted)) {
         explain(key, items.get(key), period, isDue, Guarantee.EXACT);
       }
     }
@@ -200,14 +201,14 @@ public final class ReplicaView {
   /// Returns the items that are certain to have had one value throughout a period.
   Map<String, String> unchanged(Period period) {
     Map<String, String> items = new TreeMap<>();
-    long highestClock = dataset.highestClock(period.to());
+    long highestTrusted = dataset.highestTrusted(period.to());
     for (String key : dataset.keys(Map.of())) {
       List<Write> writes = dataset.writes(key).stream().filter(each -> !each.isRejected).toList();
       @Nullable Write last = writes.isEmpty() ? null : writes.getFirst();
       if (last != null
           && last.value != null
           && last.hasArrived(this, period.from())
-          && last.expires > highestClock
+          && last.expires > highestTrusted
           && writes.stream().skip(1).allMatch(last::beats)) {
         items.put(key, last.value);
       }
@@ -227,7 +228,7 @@ public final class ReplicaView {
       @Nullable Guarantee promise) {
     List<Write> due = dataset.writes(key).stream().filter(isDue).toList();
     if (value == null) {
-      if (!due.isEmpty() && !mayBeAbsent(key, period, due, dataset.highestClock(period.to()))) {
+      if (!due.isEmpty() && !mayBeAbsent(key, period, due, dataset.highestTrusted(period.to()))) {
         throw Objects.requireNonNullElse(promise, Guarantee.DURABLE)
             .violation(key, "is absent from", this, period, "despite", due.getFirst());
       }
@@ -250,10 +251,10 @@ public final class ReplicaView {
   }
 
   /// An expiry takes the place of the put that expired, so it loses to whatever beats that put.
-  boolean mayBeAbsent(String key, Period period, List<Write> due, long highestClock) {
+  boolean mayBeAbsent(String key, Period period, List<Write> due, long highestTrusted) {
     return dataset.writes(key).stream()
         .filter(each -> !each.isRejected && each.sent <= period.to())
-        .filter(each -> each.value == null || each.expires <= highestClock)
+        .filter(each -> each.value == null || each.expires <= highestTrusted)
         .anyMatch(removal -> due.stream().noneMatch(each -> each.beats(removal)));
   }
 

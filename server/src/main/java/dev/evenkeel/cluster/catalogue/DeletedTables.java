@@ -36,11 +36,14 @@ public final class DeletedTables {
   /// Ends a table's streams at the given time and stores the metadata needed to read them.
   /// Idempotent.
   ///
+  /// @param trustedMillis the time by which earlier streams expire
   /// @return the time of the first such call, or [#NO_STREAMS] if the table has no streams
-  public long retain(Table table, long nowMillis) {
-    Table ended = table.withDerivedState(derivation -> withoutFollowers(derivation, nowMillis));
+  public long retain(Table table, long nowMillis, long trustedMillis) {
+    Table ended =
+        table.withDerivedState(derivation ->
+            withoutFollowers(derivation.withoutExpiredStreams(trustedMillis), nowMillis));
     List<StreamSettings> streams =
-        ended.derivedState().streams().retained(nowMillis, TableStreams.RETENTION);
+        ended.derivedState().streams().retained(trustedMillis, TableStreams.RETENTION);
     for (StreamSettings stream : streams) {
       if (find(table.name(), stream.label()) == null) {
         records.replace(key(table.name(), stream.label()), null, ended);

@@ -2,10 +2,12 @@ package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +24,15 @@ public final class TransferStore implements JobSource {
 
   private final SystemTable items;
   private final Duration tokenLifetime;
+  private final Supplier<TrustedTime> time;
   private final PrefixCache<Transfer> cache;
   private final PrefixCache<String> tokens;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile List<Transfer> running = List.of();
 
   /// @param tokenLifetime how long after a transfer's end its token still refers to it
-  public TransferStore(SystemTable items, Duration tokenLifetime) {
+  public TransferStore(SystemTable items, Duration tokenLifetime, Supplier<TrustedTime> time) {
+    this.time = time;
     this.items = items;
     this.tokenLifetime = tokenLifetime;
     this.cache = new PrefixCache<>(items, List.of(PREFIX), TransferItem.CODEC::decode, _ -> {});
@@ -85,7 +89,7 @@ public final class TransferStore implements JobSource {
       return id.compareTo(Backup.newId(nowMillis - RESERVATION.toMillis(), 0)) < 0;
     }
     TransferState.@Nullable End end = transfer.state().end();
-    return end != null && nowMillis - end.millis() > tokenLifetime.toMillis();
+    return end != null && time.get().wallMillis() - end.millis() > tokenLifetime.toMillis();
   }
 
   public void removeExpiredTokens(long nowMillis) {

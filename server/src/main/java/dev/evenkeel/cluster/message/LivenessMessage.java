@@ -8,8 +8,13 @@ public sealed interface LivenessMessage extends NodeMessage {
   /// A heartbeat, which requests support; see [Support].
   ///
   /// @param wallMicros the sender's wall clock time, for [ClockOffsets]; 0 if not provided
+  /// @param trustedMicros the sender's trusted time; 0 if it has none
   record Heartbeat(
-      Support.Heartbeat heartbeat, long wallMicros, PeerDisks.State disks, NodeReport report)
+      Support.Heartbeat heartbeat,
+      long wallMicros,
+      long trustedMicros,
+      PeerDisks.State disks,
+      NodeReport report)
       implements LivenessMessage {}
 
   /// Grants support in response to a heartbeat.

@@ -42,6 +42,7 @@ final class LivenessMessageCodec {
   private static final int DELAYS = 51;
   private static final int LEADER_RANK = 52;
   private static final int HEAP_BYTES = 53;
+  private static final int TRUSTED_MICROS = 54;
 
   private LivenessMessageCodec() {}
 
@@ -98,6 +99,9 @@ final class LivenessMessageCodec {
     if (report.heapBytes() != 0) {
       out.varint(HEAP_BYTES, report.heapBytes());
     }
+    if (heartbeat.trustedMicros() != 0) {
+      out.varint(TRUSTED_MICROS, heartbeat.trustedMicros());
+    }
     if (report.map() != NodeReport.MapRole.LEGACY) {
       out.varint(ROLE, report.map().number());
     }
@@ -122,6 +126,7 @@ final class LivenessMessageCodec {
     long bytes = 0;
     long spareBytes = 0;
     long heapBytes = 0;
+    long trustedMicros = 0;
     int role = 0;
     int leaderRank = 0;
     int version = 0;
@@ -144,6 +149,7 @@ final class LivenessMessageCodec {
         case ARCHIVE_REPORT -> archiveReport = ArchiveReport.decode(in.bytes());
         case LEADER_RANK -> leaderRank = in.count();
         case HEAP_BYTES -> heapBytes = in.varint();
+        case TRUSTED_MICROS -> trustedMicros = in.varint();
         case LOSSY -> lossy = in.flag();
         case SPARE_BYTES -> spareBytes = in.signed();
         case DELAYS -> delays = NodeDelay.decode(in.bytes());
@@ -153,6 +159,7 @@ final class LivenessMessageCodec {
     return new Heartbeat(
         SupportFormat.decodeHeartbeat(ByteBuffer.wrap(fields.body)),
         fields.number,
+        trustedMicros,
         new PeerDisks.State(fields.flag, stalled, slow),
         new NodeReport(
             zone,

@@ -180,9 +180,10 @@ public final class Autoadmin {
     Clock clock = setup.environment.clock();
     Clock regionTime = region.peers().time();
     new TableLifecycle(
-            regionTime, catalogue, deleted, partitions, this::isBeingBackedUp, setup.isHeld)
+            nodes::trustedTime, catalogue, deleted, partitions, this::isBeingBackedUp, setup.isHeld)
         .start(setup.environment, runner);
-    runner.start(new DeletedTableCleaner(regionTime, deleted, partitions, setup.retention).task());
+    runner.start(
+        new DeletedTableCleaner(nodes::trustedTime, deleted, partitions, setup.retention).task());
     runner.start(new UnusedPages(setup.items, clock::monotonicNanos, setup.retention).task());
     runner.start(new LedgerBootstrap(region, partitions).task());
     runner.start(new OrphanReplicaCleaner(nodes, catalogue, setup.tombstones).task());

@@ -16,7 +16,7 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.frontend.auth.KeyEscrow;
-import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.service.archive.ArchiveRecords;
@@ -32,6 +32,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -50,7 +51,7 @@ public record TimelineDeletion(
     Catalogue catalogue,
     SystemTable system,
     KeyEscrow keys,
-    Clock time) {
+    Supplier<TrustedTime> time) {
   /// A running cluster writes at least every five minutes, which is the longest archive interval.
   private static final Duration QUIET = Duration.ofMinutes(10);
 
@@ -92,7 +93,7 @@ public record TimelineDeletion(
     @Nullable SystemTableSnapshot lost = catalogueOf(id);
     @Nullable Set<String> listed = listedElsewhere(id, others);
     List<Backup> backups = lost == null || listed == null ? List.of() : unlisted(lost, listed);
-    long issued = code == null ? time.wallMillis() / 1_000 : issuedSeconds(code);
+    long issued = code == null ? time.get().wall().wallMillis() / 1_000 : issuedSeconds(code);
     String expected = code(issued, summary, backups);
     if (code == null) {
       return JsonOut.start()
@@ -153,7 +154,7 @@ public record TimelineDeletion(
 
   private void requireQuiet(String id, long issuedSeconds) {
     Instant due = Instant.ofEpochSecond(issuedSeconds).plus(QUIET);
-    if (time.wallMillis() < due.toEpochMilli()) {
+    if (issuedSeconds * 1_000 > time.get().cutoffMillis(QUIET)) {
       throw ApiException.validation(
           "The cluster of timeline "
               + id
@@ -161,7 +162,7 @@ public record TimelineDeletion(
               + due
               + ", when the timeline has been unchanged for "
               + QUIET.toMinutes()
-              + " minutes");
+              + " minutes; a restart or a step of the clock begins that wait again");
     }
   }
 

@@ -158,6 +158,7 @@ public final class RegionStatus {
                 encryption.describe(),
                 settings,
                 scrub.describe(),
+                ClockOperations.describe(nodes),
                 replication.describe(),
                 verdict.tolerates().name().toLowerCase(Locale.ROOT),
                 report.state().toString(),

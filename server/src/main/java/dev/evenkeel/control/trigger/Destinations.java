@@ -107,8 +107,7 @@ public final class Destinations {
   /// null. Enabling a destination does not bring those changes back.
   private @Nullable KinesisDestination recentLoss(Table table) {
     return table.derivedState().streams().destinations().reversed().stream()
-        .filter(each ->
-            each.hasLostChanges() && !hasLasted(each.changedMillis(), TriggerStatus.LOSS_SHOWN))
+        .filter(each -> each.hasLostChanges() && isLossShown(each.changedMillis()))
         .findFirst()
         .orElse(null);
   }
@@ -384,7 +383,7 @@ public final class Destinations {
     if (table != null && trigger.uuid().startsWith(prefix(table))) {
       delete(trigger);
     } else if (trigger.state() == Trigger.State.DISABLED) {
-      if (hasLasted(trigger.modifiedMillis(), TriggerStatus.LOSS_SHOWN)) {
+      if (!isLossShown(trigger.modifiedMillis())) {
         delete(trigger);
       }
     } else if (isDrained(trigger)) {
@@ -422,9 +421,13 @@ public final class Destinations {
     triggers.wake();
   }
 
-  /// A clock that was set back must not hold a destination for as long.
+  private boolean isLossShown(long sinceMillis) {
+    long now = context.region().peers().trustedTime().wallMillis();
+    return now - sinceMillis < TriggerStatus.LOSS_SHOWN.toMillis();
+  }
+
   private boolean hasLasted(long sinceMillis, Duration time) {
-    return Math.abs(context.nowMillis() - sinceMillis) >= time.toMillis();
+    return context.region().peers().trustedTime().hasLasted(sinceMillis, time);
   }
 
   /// Returns the ID of a destination's trigger. No client names it, so it need not be a real UUID.

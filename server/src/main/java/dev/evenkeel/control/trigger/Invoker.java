@@ -91,8 +91,7 @@ final class Invoker {
     if (options.ageSecondsMax() < 0) {
       return 0;
     }
-    // One node's wrong clock must not discard records.
-    long now = context.region().peers().agreedTime().wallMillis();
+    long now = context.region().peers().trustedTime().wallMillis();
     long oldest = now - TimeUnit.SECONDS.toMillis(options.ageSecondsMax());
     return (int) events.stream().takeWhile(event -> event.commitMillis < oldest).count();
   }

@@ -289,7 +289,7 @@ public final class Triggers implements AutoCloseable {
 
   /// Completes a deletion, or a start whose request has failed.
   private void finishChange(Trigger trigger) throws IOException, InterruptedException {
-    if (Math.abs(context.nowMillis() - trigger.modifiedMillis()) < SETTLED.toMillis()) {
+    if (!context.region().peers().trustedTime().hasLasted(trigger.modifiedMillis(), SETTLED)) {
       return;
     }
     if (trigger.state() == Trigger.State.DELETING) {

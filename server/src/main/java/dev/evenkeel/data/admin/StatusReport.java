@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param indexes the global indexes that follow a locally led partition
 /// @param disaster missing before release 0.6.0, like `backups`
 /// @param settings missing before release 0.6.0, and from the console's summary
+/// @param clock missing before release 0.7.0
 /// @param tolerates the largest failure that the cluster's layout survives: `zone`, `node` or
 ///   `nothing`
 /// @param state `sound`, `at risk`, `failing` or `unknown`
@@ -28,6 +29,7 @@ public record StatusReport(
     Encryption encryption,
     @Nullable Settings settings,
     Scrub scrub,
+    @Nullable ClockReport clock,
     List<GlobalTableReport> globalTables,
     String tolerates,
     String state,

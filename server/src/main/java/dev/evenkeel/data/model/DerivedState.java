@@ -93,6 +93,17 @@ public record DerivedState(
     return new DerivedState(generation + 1, configured, globalIndexes, next, expiry, global);
   }
 
+  /// Forgets the streams that are no longer readable, which does not affect the partitions.
+  public DerivedState withoutExpiredStreams(long trustedMillis) {
+    return new DerivedState(
+        generation,
+        configured,
+        globalIndexes,
+        streams.withoutExpired(trustedMillis),
+        expiry,
+        global);
+  }
+
   /// Adds or replaces a Kinesis destination, and increments the generation if that affects the
   /// partitions. Any other destination must have ended.
   public DerivedState withDestination(KinesisDestination destination) {

@@ -70,7 +70,7 @@ public record TableStreams(
   /// @param view the view type of the new stream, or null for no stream
   /// @param nowMillis the current time in epoch milliseconds
   public TableStreams with(StreamSettings.@Nullable View view, long nowMillis) {
-    List<Ended> kept = new ArrayList<>(readable(nowMillis, RETENTION));
+    List<Ended> kept = new ArrayList<>(ended);
     if (current != null) {
       kept.add(new Ended(current, nowMillis));
     }
@@ -78,13 +78,18 @@ public record TableStreams(
     for (Ended former : kept) {
       created = Math.max(created, createdMillis(former.settings.label()) + 1);
     }
-    Map<String, ResourceMetadata> remaining = new HashMap<>(metadata);
-    remaining.keySet().retainAll(kept.stream().map(former -> former.settings.label()).toList());
     return new TableStreams(
         view == null ? null : new StreamSettings(LABEL.format(Instant.ofEpochMilli(created)), view),
         kept,
-        remaining,
+        metadata,
         destinations);
+  }
+
+  /// Forgets the streams that are no longer readable, with their tags and policies.
+  TableStreams withoutExpired(long trustedMillis) {
+    Map<String, ResourceMetadata> remaining = new HashMap<>(metadata);
+    remaining.keySet().retainAll(all(trustedMillis).stream().map(StreamSettings::label).toList());
+    return new TableStreams(current, readable(trustedMillis, RETENTION), remaining, destinations);
   }
 
   /// Returns the destination that has not ended, or null.

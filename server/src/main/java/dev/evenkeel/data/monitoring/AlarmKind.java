@@ -22,6 +22,9 @@ public enum AlarmKind {
   DISK_SPACE_LOW("DiskSpaceLow", false, 300),
   HEAP_NEARLY_FULL("HeapNearlyFull", true, 120),
   CLOCK_SKEW("ClockSkew", false, 300),
+
+  /// It pages, because data is deleted early unless somebody corrects the clock within a day.
+  CLOCK_JUMPED("ClockJumped", true, 60),
   CERTIFICATE_EXPIRING("CertificateExpiring", false, 0),
   TASK_FAILING("TaskFailing", false, 600),
   JOB_PAUSED("JobPaused", false, 5),

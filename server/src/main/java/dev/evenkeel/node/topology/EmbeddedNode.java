@@ -128,7 +128,11 @@ public final class EmbeddedNode implements AutoCloseable {
                 shared.zones,
                 shared.log,
                 shared.storage));
-    return memory == null ? node : quarantine.watch(node, stopped);
+    if (memory != null) {
+      return quarantine.watch(node, stopped);
+    }
+    node.peers().trustedTime().disable();
+    return node;
   }
 
   /// Stops the threads of the current environment. The storage node must already be closed.

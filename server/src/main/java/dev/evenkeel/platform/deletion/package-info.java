@@ -1,8 +1,8 @@
-/// The one way in which Evenkeel deletes backups, archived history and store files automatically.
+/// Decides when Evenkeel may delete data automatically.
 ///
-/// A deleter's evidence can be wrong for a while: a clock is ahead, or an operator has mistyped a
-/// retention. So a deleter only names its [Candidate]s, and [DeferredDeletion] decides when they
-/// go.
+/// A deleter's evidence can be wrong for a while. A clock may be ahead, so all data expires by the
+/// [TrustedTime]. An operator may have mistyped a retention, so a deleter of backups, archived
+/// history or store files only names its [Candidate]s, and [DeferredDeletion] decides when they go.
 ///
 /// ```
 ///              named              still named after the wait           deleted

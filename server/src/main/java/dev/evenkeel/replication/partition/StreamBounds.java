@@ -3,6 +3,7 @@ package dev.evenkeel.replication.partition;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
@@ -10,6 +11,7 @@ import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import java.io.IOException;
@@ -36,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class StreamBounds {
   /// Every page of changes lists its shards, so their number needs a limit.
   public static final int SHARDS_MAX = 1_000;
+
+  /// Commit times can be wrong, so a day's worth of shards stays whatever their age.
+  private static final int SHARDS_KEPT = 7;
 
   private static final int START = 0;
   private static final int END = 1;
@@ -99,10 +104,35 @@ public final class StreamBounds {
           null);
     }
     long millis = Math.max(TimeUnit.MICROSECONDS.toMillis(micros), request.millis() + 1);
-    return WriteEvaluator.changed(
-        micros,
-        PartitionStats.NONE,
-        List.of(startShard(request.group(), request.label(), millis, open)));
+    List<Command.Mutation> mutations = new ArrayList<>();
+    for (ShardStart shard : expiredEmpty(request.group(), span, store, millis)) {
+      mutations.add(
+          new Command.Mutation.Delete(
+              StoredKeys.shardStart(request.group(), request.label(), shard.millis())));
+    }
+    mutations.add(startShard(request.group(), request.label(), millis, open));
+    return WriteEvaluator.changed(micros, PartitionStats.NONE, mutations);
+  }
+
+  /// Returns the oldest shards that ended a day ago and have no records. A shard is usually deleted
+  /// with a later record, but a stream that is read and never written has none.
+  private static List<ShardStart> expiredEmpty(
+      long group, StreamSpan span, ItemStore store, long nowMillis) throws IOException {
+    List<ChangeRecord> oldest =
+        ChangeRecords.after(store, group, ChangePosition.endOf(span.start().slot()), 1, 1);
+    long firstSlot = oldest.isEmpty() ? Long.MAX_VALUE : oldest.getFirst().position().slot();
+    List<ShardStart> shards = span.shards();
+    int count = 0;
+    while (count < shards.size() - SHARDS_KEPT
+        && shards.get(count + 1).slot() < firstSlot
+        && shards.get(count + 1).millis() < nowMillis - TableStreams.RETENTION.toMillis()) {
+      count++;
+    }
+    // A reader would take a missing parent of the second shard for one whose start was never
+    // stored.
+    return count == 0 || shards.get(count).parentMillis() == ShardStart.FIRST
+        ? List.of()
+        : shards.subList(0, count);
   }
 
   private static boolean isBound(Command.Mutation mutation) {

@@ -11,8 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the offsets between this node's wall clock and its peers' clocks, as reported in
-/// heartbeats. Decisions that destroy data must not rely on a clock that is far ahead of the
-/// others. Thread-safe.
+/// heartbeats. Thread-safe.
 ///
 /// As a [Clock], it returns region time: the local time, clamped to within [#OFFSET_MAX] of the
 /// median clock. Commit times never decrease, so without clamping one write under a clock that
@@ -26,9 +25,6 @@ public final class ClockOffsets implements Clock {
 
   /// The minimum interval between recomputing the median, because there may be many peers.
   private static final Duration REFRESH_INTERVAL = Duration.ofMillis(100);
-
-  /// The local clock is not trusted if it is ahead by more than this.
-  public static final Duration AHEAD_MAX = Duration.ofMinutes(5);
 
   /// Peers that have not reported for this long are ignored.
   private static final Duration READING_AGE_MAX = Duration.ofMinutes(1);
@@ -159,10 +155,5 @@ public final class ClockOffsets implements Clock {
   /// Returns how many microseconds the local clock is ahead of a peer's.
   private long aheadOf(Reading other, long now) {
     return clock.wallMicros() - other.at(now);
-  }
-
-  /// Whether the local wall clock is too far ahead to be trusted.
-  public boolean isAhead() {
-    return ahead().compareTo(AHEAD_MAX) > 0;
   }
 }

@@ -73,6 +73,7 @@ final class Reads {
   private final long self;
   private final Counter skippedTombstones;
   private final LoadSample load = new LoadSample();
+  private volatile long changesReadAt = -1;
   private final PartitionLimiter limiter;
 
   Reads(StorageReplica replica, ReplicaContext node) {
@@ -359,6 +360,7 @@ final class Reads {
         () -> {
           // Order matters: records after this slot are harmless, and a concurrent trim is reported.
           long applied = replica.state().appliedSlot();
+          changesReadAt = applied;
           List<ChangeRecord> records =
               replica.changes(request.after(), request.recordsMax(), request.bytesMax());
           // A shard whose start has been deleted must appear as trimmed.
@@ -373,11 +375,13 @@ final class Reads {
         ReadFailed::new);
   }
 
-  /// Returns the commit time up to which stream records have expired. A new reader skips them
-  /// without an error, so both this node's clock and those of the others must agree.
+  /// Returns the commit time up to which stream records have expired.
   private long expiredMicros() {
-    long now = Math.min(node.environment().clock().wallMicros(), replica.clocks().wallMicros());
-    return now - TimeUnit.MICROSECONDS.convert(node.streamRetention());
+    return node.trustedTime().wallMicros() - TimeUnit.MICROSECONDS.convert(node.streamRetention());
+  }
+
+  long changesReadAt() {
+    return changesReadAt;
   }
 
   /// See `Request.Describe`. Blocks on disk I/O.

@@ -11,11 +11,13 @@ import dev.evenkeel.engine.paxos.Support;
 import dev.evenkeel.engine.rpc.Messenger;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
+import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.vector.ReplicaVectors;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +35,7 @@ public record ReplicaContext(
     Messenger<NodeMessage> messenger,
     Support support,
     ClockOffsets clocks,
+    TrustedTime trustedTime,
     Options protocol,
     Probes probes,
     Bugs bugs,
@@ -76,6 +79,9 @@ public record ReplicaContext(
     /// some became leader.
     void onChangeRecords(StorageReplica replica);
 
+    /// Called when a leader proposes changes to a partition that has TTL. Must not block.
+    void onExpiringWrites(List<Command.Mutation> mutations);
+
     /// Reports whether the replica needs background maintenance.
     void setNeedsMaintenance(StorageReplica replica, boolean needsMaintenance);
 
@@ -118,6 +124,7 @@ public record ReplicaContext(
     return new LivenessMessage.Heartbeat(
         support.heartbeat(clock.monotonicNanos()),
         clock.wallMicros(),
+        trustedTime.reportedMicros(),
         new PeerDisks.State(!log.hasSpace(), host.isStalled(), host.isSlow()),
         host.report());
   }

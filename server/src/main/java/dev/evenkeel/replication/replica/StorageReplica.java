@@ -32,6 +32,7 @@ import dev.evenkeel.engine.paxos.Recovered;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.LogGroup;
 import dev.evenkeel.engine.wal.LogListener;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.partition.ChangeRecords;
@@ -152,6 +153,16 @@ public final class StorageReplica implements LocalReplica, LogListener {
   /// Returns the node's view of its own and its peers' wall clocks.
   public ClockOffsets clocks() {
     return node.clocks();
+  }
+
+  /// Returns the clock by which the replica's data expires.
+  public TrustedTime trustedTime() {
+    return node.trustedTime();
+  }
+
+  /// Returns the applied slot at the latest read of change records through a router, or −1.
+  public long changesReadAt() {
+    return reads.changesReadAt();
   }
 
   /// Starts participating in the group, then processes the events received so far.

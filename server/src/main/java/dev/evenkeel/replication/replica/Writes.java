@@ -614,6 +614,9 @@ final class Writes {
       return;
     }
     lastCommitMicros = micros;
+    if (replica.schema().expiryAttribute() != null) {
+      host.onExpiringWrites(entry.mutations());
+    }
     done.timer.lap(Stage.STORAGE, now);
     CommitTimes.Commit commit = new CommitTimes.Commit();
     Proposal proposal = new Proposal(slot, command, bytes);

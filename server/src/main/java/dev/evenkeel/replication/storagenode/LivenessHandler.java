@@ -28,10 +28,16 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
   @Override
   public void onMessage(long from, LivenessMessage message) {
     switch (message) {
-      case LivenessMessage.Heartbeat(var heartbeat, long wallMicros, var disks, var report) -> {
+      case LivenessMessage.Heartbeat(
+              var heartbeat,
+              long wallMicros,
+              long trustedMicros,
+              var disks,
+              var report) -> {
         node.healer().failureDetector().onHeartbeat(from, report);
         node.routeService().routePublisher().onHeartbeat(from, report);
         context.clocks().record(from, wallMicros);
+        context.trustedTime().onPeerReport(trustedMicros);
         context.support().disks().onReport(from, disks);
         context.reserve().onReport(from, report.spareBytes());
         // A peer with a failing disk must not throttle anyone, because its groups continue without

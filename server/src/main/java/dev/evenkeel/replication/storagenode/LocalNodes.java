@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.engine.rpc.Messenger;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.util.Iterator;
@@ -51,6 +52,12 @@ public final class LocalNodes implements Iterable<StorageNode>, AutoCloseable {
 
   public Peers peers() {
     return first().peers();
+  }
+
+  /// Returns the clock by which data expires. A node that is reopened has a new one, so request it
+  /// at each use.
+  public TrustedTime trustedTime() {
+    return peers().trustedTime();
   }
 
   public RouteMap routes() {

@@ -2,6 +2,7 @@ package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -60,6 +61,11 @@ record NodeReplicaHost(StorageNode node, ReplicaConditions conditions, AtomicLon
   @Override
   public void onChangeRecords(StorageReplica replica) {
     node.notifyChangeListeners(replica);
+  }
+
+  @Override
+  public void onExpiringWrites(List<Command.Mutation> mutations) {
+    node.expiryListener().accept(mutations);
   }
 
   @Override

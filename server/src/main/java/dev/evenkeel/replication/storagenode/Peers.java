@@ -12,6 +12,7 @@ import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.engine.paxos.PeerDisks;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.Metric;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -191,6 +192,11 @@ public final class Peers {
   /// Returns the region's clock, which is used for commit times.
   public Clock time() {
     return node.clocks();
+  }
+
+  /// Returns the clock by which data expires.
+  public TrustedTime trustedTime() {
+    return node.trustedTime();
   }
 
   /// Returns the clock for signatures, credentials and permissions, which stays right if a minority

@@ -15,12 +15,14 @@ import dev.evenkeel.engine.rpc.Messenger;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.memory.Heap;
 import dev.evenkeel.platform.memory.HeapShare;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.ClockOffsets;
 import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.replica.GroupRecovery;
@@ -89,6 +91,7 @@ public final class StorageNode implements AutoCloseable {
   private final List<Consumer<StorageReplica>> changeListeners = new CopyOnWriteArrayList<>();
 
   private volatile Consumer<IOException> corruptionListener = _ -> {};
+  private volatile Consumer<List<Command.Mutation>> expiryListener = _ -> {};
   private volatile boolean mayBootstrap = true;
 
   private volatile @Nullable LeadershipDrain drain;
@@ -122,6 +125,10 @@ public final class StorageNode implements AutoCloseable {
         "clock.ahead.seconds",
         "How far this node's wall clock is ahead of the median of all nodes.",
         () -> context.clocks().ahead().toMillis() / MILLIS_PER_SECOND);
+    setup.telemetry.gauge(
+        "clock.deletion.lag.seconds",
+        "By how much deletions are late, because the wall clock is ahead of the trusted time.",
+        () -> context.trustedTime().read().lag().toSeconds());
     setup.telemetry.gauge(
         "disk.spare.bytes",
         "Free disk space beyond the reserve; negative while the reserve is in use.",
@@ -176,6 +183,7 @@ public final class StorageNode implements AutoCloseable {
             setup.file.startCount(),
             setup.file.awaitsEarlierSupport(),
             setup.environment.clock().monotonicNanos());
+    ClockOffsets clocks = new ClockOffsets(setup.environment.clock());
     return new ReplicaContext(
         setup.environment,
         setup.store,
@@ -183,7 +191,8 @@ public final class StorageNode implements AutoCloseable {
         log,
         setup.messenger,
         support,
-        new ClockOffsets(setup.environment.clock()),
+        clocks,
+        new TrustedTime(clocks),
         setup.storage.protocol(),
         setup.telemetry.probes(),
         setup.telemetry.bugs(),
@@ -282,6 +291,10 @@ public final class StorageNode implements AutoCloseable {
     List<GroupRecovery.RecoveredReplica> recovered = recovery.finish(self());
     Heap heap = context.environment().memory().heap();
     ReplicaMemory.requireRoomToStart(heap, recovered.size(), zones);
+    TrustedTimeFile.load(
+        context.environment().disk(),
+        recovered.stream().mapToLong(found -> found.state().newestCommit()).max().orElse(0),
+        context.trustedTime());
     for (GroupRecovery.RecoveredReplica found : recovered) {
       StorageReplica replica = new StorageReplica(context, found.state(), found.recovered());
       if (!found.hasFirstRecord()) {
@@ -363,6 +376,15 @@ public final class StorageNode implements AutoCloseable {
 
   void notifyChangeListeners(StorageReplica replica) {
     changeListeners.forEach(listener -> listener.accept(replica));
+  }
+
+  /// See [ReplicaContext.ReplicaHost#onExpiringWrites].
+  public void setExpiryListener(Consumer<List<Command.Mutation>> listener) {
+    expiryListener = listener;
+  }
+
+  Consumer<List<Command.Mutation>> expiryListener() {
+    return expiryListener;
   }
 
   public RouteMap routes() {
@@ -612,6 +634,7 @@ public final class StorageNode implements AutoCloseable {
     jobs().takeOverFrom(previous.jobs());
     context.vectors().takeOverFrom(previous.context.vectors());
     allowedFeatures = previous.allowedFeatures;
+    expiryListener = previous.expiryListener;
     replicas.all().stream().filter(StorageReplica::serves).forEach(this::notifyChangeListeners);
   }
 

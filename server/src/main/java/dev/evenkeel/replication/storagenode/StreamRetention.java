@@ -5,10 +5,9 @@ import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.TableStreams;
-import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.StreamBounds;
-import dev.evenkeel.replication.replica.ClockOffsets;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,8 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Retains the change records that a stream can still return: those within the retention period, if
-/// a stream is enabled or ended within that period. Retains all records while the node's wall clock
-/// is not trusted.
+/// a stream is enabled or ended within that period.
 ///
 /// An iterator that starts at the oldest advertised record must stay usable, so records are kept
 /// for a grace period after they have expired.
@@ -30,10 +28,9 @@ public final class StreamRetention implements ChangeRetention.ChangeConsumer {
 
   private static final long NANOS_PER_MICRO = 1_000;
 
-  /// The lifetime of an iterator, and the lead that this node's clock may have.
-  private static final Duration GRACE = TableStreams.ITERATOR_LIFETIME.plus(ClockOffsets.AHEAD_MAX);
+  /// The lifetime of an iterator, and the lead that the trusted time may have.
+  private static final Duration GRACE = TableStreams.ITERATOR_LIFETIME.plus(TrustedTime.TOLERANCE);
 
-  private final Clock clock;
   private final Duration retention;
   private final int recordsMax;
 
@@ -45,12 +42,11 @@ public final class StreamRetention implements ChangeRetention.ChangeConsumer {
   /// @param sinceMicros the cutoff time used for that scan
   private record ScanProgress(ChangePosition upTo, long sinceMicros) {}
 
-  public StreamRetention(Clock clock, RetentionLimits limits) {
-    this(clock, limits, RECORDS_MAX);
+  public StreamRetention(RetentionLimits limits) {
+    this(limits, RECORDS_MAX);
   }
 
-  public StreamRetention(Clock clock, RetentionLimits limits, int recordsMax) {
-    this.clock = clock;
+  public StreamRetention(RetentionLimits limits, int recordsMax) {
     this.retention = limits.streams().plus(limits.interval(GRACE));
     this.recordsMax = recordsMax;
   }
@@ -63,12 +59,8 @@ public final class StreamRetention implements ChangeRetention.ChangeConsumer {
   @Override
   public @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema)
       throws IOException {
-    long since = clock.wallMicros() - retention.toNanos() / NANOS_PER_MICRO;
+    long since = retainedSince(partition);
     List<StreamSpan> spans = StreamBounds.all(partition.group(), partition.store());
-    boolean hasStreams = schema.stream() != null || !spans.isEmpty();
-    if (hasStreams && partition.clocks().isAhead()) {
-      return null;
-    }
     if (schema.stream() == null && spans.stream().noneMatch(span -> isReadable(span, since))) {
       progress.remove(partition.group());
       return ChangePosition.END;
@@ -78,14 +70,17 @@ public final class StreamRetention implements ChangeRetention.ChangeConsumer {
 
   /// Whether all streams of a split partition have passed their retention period.
   public boolean isDoneWith(StorageReplica parent) {
-    long since =
-        parent.clocks().isAhead() ? 0 : clock.wallMicros() - retention.toNanos() / NANOS_PER_MICRO;
+    long since = retainedSince(parent);
     try {
       return StreamBounds.all(parent.group(), parent.store()).stream()
           .noneMatch(span -> isReadable(span, since));
     } catch (IOException _) {
       return false;
     }
+  }
+
+  private long retainedSince(StorageReplica partition) {
+    return partition.trustedTime().wallMicros() - retention.toNanos() / NANOS_PER_MICRO;
   }
 
   private ChangePosition newestUntil(StorageReplica partition, long since) throws IOException {

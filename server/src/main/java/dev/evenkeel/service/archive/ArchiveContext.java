@@ -11,6 +11,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -59,14 +60,17 @@ public record ArchiveContext(
     TableSelection loading) {
   static final Partitioning SYSTEM = new Partitioning(SystemPartition.ID, 1);
 
-  /// Returns the region clock, so that a single wrong clock cannot cause false watermarks or
-  /// premature deletion.
+  /// Returns the region clock, so that a single wrong clock cannot cause false watermarks.
   public Clock time() {
     return localNodes.peers().time();
   }
 
-  /// Returns the partitioning of the transaction ledger. Returns the current options, which follow
-  /// the cluster settings.
+  /// Returns the clock by which backups and history expire.
+  public TrustedTime trustedTime() {
+    return localNodes.trustedTime();
+  }
+
+  /// Returns the current options, which follow the cluster settings.
   public ArchiveOptions options() {
     return liveOptions.get();
   }

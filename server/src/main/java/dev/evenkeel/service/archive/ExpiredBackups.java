@@ -29,11 +29,10 @@ record ExpiredBackups(ArchiveContext context, Supplier<List<BackupSchedule>> sch
   /// Deletes the hidden backups through which restores and transfers have passed their items. They
   /// are copies of data that exists elsewhere, so they need no wait.
   void deleteTemporary() {
-    long now = context.time().wallMillis();
     for (Backup backup : context.backups().all()) {
       if (backup.moment() != null
           && !backup.hasFailed()
-          && Math.abs(now - backup.createdMillis()) > TARGET_TABLE_GRACE.toMillis()
+          && context.trustedTime().hasLasted(backup.createdMillis(), TARGET_TABLE_GRACE)
           && !isInUse(backup)) {
         delete(backup);
       }
@@ -43,7 +42,7 @@ record ExpiredBackups(ArchiveContext context, Supplier<List<BackupSchedule>> sch
   void sweep(DeferredDeletion deletion) throws IOException {
     List<BackupSchedule> active = schedules.get();
     List<Backup> all = context.backups().all();
-    long now = context.time().wallMillis();
+    long now = context.trustedTime().wallMillis();
     List<Candidate> candidates = new ArrayList<>();
     for (Backup backup : all) {
       boolean isFinal = backup.isFinal() && backup.state() != Backup.State.DELETED;
@@ -106,7 +105,7 @@ record ExpiredBackups(ArchiveContext context, Supplier<List<BackupSchedule>> sch
     return schedules.get().stream()
         .filter(schedule -> schedule.owns(backup))
         .flatMap(schedule ->
-            schedule.expired(context.backups().all(), context.time().wallMillis()).stream())
+            schedule.expired(context.backups().all(), context.trustedTime().wallMillis()).stream())
         .anyMatch(each -> each.id().equals(backup.id()));
   }
 

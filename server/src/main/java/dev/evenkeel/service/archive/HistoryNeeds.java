@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The earliest time to which each archived group must be restorable, according to the catalogue
-/// and the clock at one moment. Times are in µs since the epoch.
+/// and the trusted time at one moment. Times are in µs since the epoch.
 final class HistoryNeeds {
   private final ArchiveContext context;
   private final long now;
@@ -27,7 +27,7 @@ final class HistoryNeeds {
   HistoryNeeds(ArchiveContext context, String timeline, long referenceMicros) {
     this.context = context;
     // After a small step back of the clock, earlier times are promised again.
-    this.now = context.time().wallMicros() - RecoveryWindow.CLOCK_STEP_MAX;
+    this.now = context.trustedTime().wallMicros() - RecoveryWindow.CLOCK_STEP_MAX;
     this.cutoff = Math.min(retainedFrom(), referenceMicros);
     context.archivedTables().forEach(table -> add(of(table)));
     for (Backup backup : context.backups().all()) {

@@ -110,7 +110,7 @@ public final class BackupPositioner {
 
   private boolean isTooCostly(Backup backup) throws IOException {
     return backup.isStalled()
-        && (context.time().wallMillis() - backup.createdMillis() > STALLED_AGE_MAX.toMillis()
+        && (context.trustedTime().wallMillis() - backup.createdMillis() > STALLED_AGE_MAX.toMillis()
             || !context.localNodes().first().reserve().hasSpareSpace());
   }
 
@@ -118,7 +118,8 @@ public final class BackupPositioner {
     @Nullable Backup backup = backups.find(id);
     Duration orphanAge = context.retention().period(ORPHAN_AGE);
     return backup == null
-        ? id.compareTo(Backup.newId(context.time().wallMillis() - orphanAge.toMillis(), 0)) < 0
+        ? id.compareTo(Backup.newId(context.trustedTime().wallMillis() - orphanAge.toMillis(), 0))
+            < 0
         : backup.state() != Backup.State.CREATING;
   }
 

@@ -5,8 +5,10 @@ import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -26,12 +28,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes expired items from locally led partitions. Pauses while the node's wall clock appears to
-/// be ahead; see [dev.evenkeel.replication.replica.ClockOffsets].
+/// Deletes expired items from locally led partitions, by the [TrustedTime].
 public final class ExpirySweeper {
   /// Number of expiry entries read per page, which also bounds the deletions in flight.
   private static final int PAGE = 100;
@@ -44,6 +46,7 @@ public final class ExpirySweeper {
   private final Catalogue catalogue;
   private final Supplier<Duration> delay;
   private final Predicate<Table> keepsExpired;
+  private final FreshExpiries fresh;
   private final Pace pace;
   private final Probes probes;
   private final Counter deleted;
@@ -55,6 +58,7 @@ public final class ExpirySweeper {
 
   /// @param delay how long an expired item stays; it is overdue only after that time
   /// @param keepsExpired whether a test wants a table's expired items to stay for now
+  /// @param isForDevelopment see [FreshExpiries]
   public ExpirySweeper(
       Environment environment,
       Telemetry telemetry,
@@ -62,7 +66,11 @@ public final class ExpirySweeper {
       Catalogue catalogue,
       BackgroundScheduler scheduler,
       Supplier<Duration> delay,
-      Predicate<Table> keepsExpired) {
+      Predicate<Table> keepsExpired,
+      BooleanSupplier isForDevelopment) {
+    this.fresh = new FreshExpiries(isForDevelopment);
+    fresh.follow(nodes.trustedTime().read());
+    nodes.forEach(node -> node.setExpiryListener(fresh::onWrites));
     this.delay = delay;
     this.keepsExpired = keepsExpired;
     this.environment = environment;
@@ -90,13 +98,13 @@ public final class ExpirySweeper {
   ///
   /// @return how many seconds overdue the oldest expired item was
   long runOnce() {
+    TrustedTime.Reading time = nodes.trustedTime().read();
+    fresh.follow(time);
     long lag = 0;
     for (StorageNode node : nodes) {
       for (StorageReplica replica : node.needingMaintenance()) {
-        if (replica.schema().expiryAttribute() != null
-            && replica.serves()
-            && !replica.clocks().isAhead()) {
-          lag = Math.max(lag, sweep(replica));
+        if (replica.schema().expiryAttribute() != null && replica.serves()) {
+          lag = Math.max(lag, sweep(replica, time));
         }
       }
     }
@@ -106,26 +114,46 @@ public final class ExpirySweeper {
   /// Deletes all expired items in a locally led partition.
   ///
   /// @return how many seconds overdue the oldest one was
-  private long sweep(StorageReplica replica) {
+  private long sweep(StorageReplica replica, TrustedTime.Reading time) {
     Table table = table(replica.partition().table());
     if (table == null || keepsExpired.test(table)) {
       return 0;
     }
+    long cutoff = cutoff(fresh.covers(table, time) ? time.wallMicros() : time.micros());
     long oldest = -1;
     byte[] next = new byte[0];
     try {
       do {
-        long now = ItemExpiry.clock(replica.schema(), replica.global().state().floor(), cutoff());
+        long now = ItemExpiry.clock(replica.schema(), replica.global().state().floor(), cutoff);
         ItemExpiry.Page page =
             ItemExpiry.due(replica.store(), replica.partition(), next, now, PAGE);
         oldest = oldest < 0 ? page.oldestSecond() : oldest;
         next = page.next();
         delete(replica, table.schema(), page.items(), now);
       } while (next.length > 0 && !task.isStopped() && replica.serves());
+      sweepFresh(replica, table.schema(), cutoff(time.wallMicros()));
     } catch (IOException e) {
       task.failed("cannot read the expiry entries of table " + table.name(), e);
     }
-    return oldest < 0 ? 0 : Math.max(0, cutoff() - oldest);
+    return oldest < 0 ? 0 : Math.max(0, cutoff - oldest);
+  }
+
+  private void sweepFresh(StorageReplica replica, TableSchema table, long cutoff)
+      throws IOException {
+    long now = ItemExpiry.clock(replica.schema(), replica.global().state().floor(), cutoff);
+    List<BinaryItem> items = new ArrayList<>();
+    for (byte[] entry : fresh.due(replica.group(), now)) {
+      byte[] stored = replica.store().get(StoredKeys.expiringItem(table.id(), entry));
+      @Nullable BinaryItem item = stored == null ? null : BinaryItem.wrap(stored);
+      if (item != null && ItemExpiry.isDue(item, replica.schema().expiryAttribute(), now)) {
+        items.add(item);
+      }
+      if (items.size() == PAGE) {
+        delete(replica, table, items, now);
+        items.clear();
+      }
+    }
+    delete(replica, table, items, now);
   }
 
   private void delete(StorageReplica replica, TableSchema table, List<BinaryItem> items, long now)
@@ -166,8 +194,8 @@ public final class ExpirySweeper {
   }
 
   /// Returns the time by which an item must have expired to be deleted now, in epoch seconds.
-  private long cutoff() {
-    long now = Math.floorDiv(environment.clock().wallMicros(), MICROS_PER_SECOND);
+  private long cutoff(long nowMicros) {
+    long now = Math.floorDiv(nowMicros, MICROS_PER_SECOND);
     return Math.max(0, now - delay.get().toSeconds());
   }
 }

@@ -10,6 +10,8 @@
 ///
 /// - An item is deleted only if its latest state has expired. The leader checks again when it
 ///   evaluates the deletion, so a renewed item survives.
+/// - The sweeper judges expiry by the trusted time. [FreshExpiries] and [TableSweep] use the wall
+///   clock, so that tests need not wait.
 /// - A deletion is an ordinary log entry, marked as made by the service.
 /// - All state is in the partitions, so a new leader resumes where the previous one stopped.
 ///

@@ -28,13 +28,20 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Closes the shards of locally led partitions when their first record has reached the shard
-/// lifetime.
+/// Closes the shards of locally led partitions a lifetime after their first use, which is their
+/// first record or their first read.
 ///
-/// Consumers such as Flink's take a shard whose checkpoint was trimmed for a finished one, which is
-/// right only if shards end. A shard without records can have no such checkpoint. It stays open, so
-/// an idle partition writes nothing. A wrong clock only changes when a shard is closed.
+/// Consumers rely on shards to end. Flink's takes a shard whose checkpoint was trimmed for a
+/// finished one. A consumer that starts at `LATEST` on an empty shard has no checkpoint, so after a
+/// restart it finds later records only if they are in a child. A shard that nobody uses stays open,
+/// so an idle partition writes nothing.
+///
+/// A clock that was ahead leaves commit times in the future, so the monotonic clock measures the
+/// lifetime too. A wrong clock can only close a shard early.
 public final class ShardRollover implements ChangeRetention.ChangeConsumer {
+  /// The default lifetime of a shard, which is about that on AWS.
+  public static final Duration LIFETIME = Duration.ofHours(4);
+
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// The time of the first record of a shard that has none.
@@ -50,11 +57,23 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
   /// By group. Keeps idle partitions from reading the store.
   private final Map<Long, OpenShard> known = new ConcurrentHashMap<>();
 
+  /// By group. Accessed only by the background task, apart from [#forget].
+  private final Map<Long, FirstUse> used = new ConcurrentHashMap<>();
+
   /// @param applied the partition's applied slot when the shard was read
+  /// @param startMicros the commit time of its start
   /// @param firstMicros the commit time of its first record, or 0 if that has been trimmed
   /// @param count the number of the stream's shards in the partition
   private record OpenShard(
-      long applied, StreamSettings stream, ShardStart start, long firstMicros, int count) {}
+      long applied,
+      StreamSettings stream,
+      ShardStart start,
+      long startMicros,
+      long firstMicros,
+      int count) {}
+
+  /// @param atNanos when this process first saw the shard in use, on the monotonic clock
+  private record FirstUse(ShardStart shard, long atNanos) {}
 
   /// @param lifetime zero while shards must not roll over
   /// @param retention the retention period of streams, which limits the lifetime
@@ -88,6 +107,7 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
   @Override
   public void forget(Predicate<Long> isGone) {
     known.keySet().removeIf(isGone);
+    used.keySet().removeIf(isGone);
   }
 
   private void poll() {
@@ -110,7 +130,7 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
 
   private void closeIfOlder(StorageReplica replica, Duration age) throws IOException {
     @Nullable OpenShard shard = openShard(replica);
-    if (shard == null || !isDue(shard, age, replica.clocks().wallMicros())) {
+    if (shard == null || !isDue(replica, shard, lifetime(shard, age))) {
       return;
     }
     @Nullable Table table = catalogue.owner(replica.partition().table());
@@ -127,12 +147,29 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
   /// A short lifetime would reach the limit on a partition's shards before the first of them has
   /// expired, and the open shard would then never end. Once half of the limit is used, shards
   /// therefore last long enough to spread most of the other half over the retention period.
-  private boolean isDue(OpenShard shard, Duration age, long nowMicros) {
-    Duration lasting =
-        shard.count < StreamBounds.SHARDS_MAX / 2
-            ? age
-            : Collections.max(List.of(age, retention.dividedBy(StreamBounds.SHARDS_MAX * 2 / 5)));
-    return shard.firstMicros <= nowMicros - TimeUnit.MICROSECONDS.convert(lasting);
+  private Duration lifetime(OpenShard shard, Duration age) {
+    return shard.count < StreamBounds.SHARDS_MAX / 2
+        ? age
+        : Collections.max(List.of(age, retention.dividedBy(StreamBounds.SHARDS_MAX * 2 / 5)));
+  }
+
+  private boolean isDue(StorageReplica replica, OpenShard shard, Duration age) {
+    // Reads are not stored, so a shard that began under another leader may have had some.
+    long sinceMicros =
+        shard.firstMicros == NEVER && shard.start.slot() < replica.state().barrier()
+            ? shard.startMicros
+            : shard.firstMicros;
+    if (sinceMicros == NEVER && replica.changesReadAt() < shard.start.slot()) {
+      return false;
+    }
+    long now = clock.monotonicNanos();
+    FirstUse first =
+        used.merge(
+            replica.group(),
+            new FirstUse(shard.start, now),
+            (before, next) -> before.shard.equals(next.shard) ? before : next);
+    return now - first.atNanos >= age.toNanos()
+        || sinceMicros <= replica.clocks().wallMicros() - TimeUnit.MICROSECONDS.convert(age);
   }
 
   private @Nullable OpenShard openShard(StorageReplica replica) throws IOException {
@@ -153,6 +190,8 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
             applied,
             span.settings(),
             span.lastShard(),
+            Math.max(
+                span.start().micros(), TimeUnit.MILLISECONDS.toMicros(span.lastShard().millis())),
             firstMicros(replica, span.lastShard()),
             span.shards().size());
     known.put(replica.group(), shard);

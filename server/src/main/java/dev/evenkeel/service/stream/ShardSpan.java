@@ -24,7 +24,10 @@ record ShardSpan(
       return List.of();
     }
     List<ShardStart> starts = new ArrayList<>(span.shards());
-    boolean startsLocal = starts.isEmpty() || starts.getFirst().millis() != ShardStart.FIRST;
+    boolean startsLocal =
+        starts.isEmpty()
+            || (starts.getFirst().millis() != ShardStart.FIRST
+                && starts.getFirst().parentMillis() == ShardStart.FIRST);
     if (startsLocal) {
       // The first shard is from before shard starts were stored. Otherwise its start has been
       // trimmed, and the loop skips it.

@@ -15,6 +15,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.memory.HeapCache;
 import java.nio.ByteBuffer;
@@ -51,6 +52,7 @@ public final class StreamReader {
   private final DeletedTables deleted;
   private final RequestRouter router;
   private final Clock clock;
+  private final Supplier<TrustedTime> trustedTime;
   private final Duration retention;
 
   private final HeapCache cache;
@@ -78,6 +80,7 @@ public final class StreamReader {
       DeletedTables deleted,
       RequestRouter router,
       Clock clock,
+      Supplier<TrustedTime> trustedTime,
       Duration retention,
       HeapCache cache) {
     this.cache = cache;
@@ -85,6 +88,7 @@ public final class StreamReader {
     this.deleted = deleted;
     this.router = router;
     this.clock = clock;
+    this.trustedTime = trustedTime;
     this.retention = retention;
   }
 
@@ -223,7 +227,7 @@ public final class StreamReader {
 
   private List<TableStream> streams(Table table) {
     TableStreams streams = table.derivedState().streams();
-    return streams.retained(clock.wallMillis(), retention).stream()
+    return streams.retained(trustedTime.get().wallMillis(), retention).stream()
         .map(settings -> new TableStream(table, settings))
         .toList();
   }

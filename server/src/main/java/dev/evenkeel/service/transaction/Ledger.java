@@ -26,7 +26,7 @@ import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableSchema;
-import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.time.Duration;
@@ -55,7 +55,7 @@ final class Ledger {
   private final Supplier<Partitioning> partitioning;
   private final PartitionClient partitions;
   private final RequestRouter router;
-  private final Clock clock;
+  private final Supplier<TrustedTime> time;
   private final Expressions expressions;
 
   /// Creates a client of the ledger.
@@ -65,11 +65,12 @@ final class Ledger {
       Supplier<Partitioning> partitioning,
       PartitionClient partitions,
       RequestRouter router,
-      Environment environment) {
+      Environment environment,
+      Supplier<TrustedTime> time) {
     this.partitioning = partitioning;
     this.partitions = partitions;
     this.router = router;
-    this.clock = environment.clock();
+    this.time = time;
     this.expressions = new Expressions(environment.memory().heap().cache());
   }
 
@@ -109,7 +110,7 @@ final class Ledger {
   WriteOutcome cancel(LedgerEntry entry) {
     Map<String, AttributeValue> values = begun(entry);
     values.put(":to", State.CANCELED.value());
-    values.put(":f", N.of(clock.wallMillis()));
+    values.put(":f", N.of(time.get().wall().wallMillis()));
     return change(entry, "SET s = :to, f = :f", values);
   }
 
@@ -139,7 +140,7 @@ final class Ledger {
       values.put(":i", new S(transaction.id().text()));
       values.put(":canceled", State.CANCELED.value());
       values.put(":to", State.DONE.value());
-      values.put(":f", N.of(clock.wallMillis()));
+      values.put(":f", N.of(time.get().wall().wallMillis()));
       ExpressionScope scope = ExpressionScope.of(null, values);
       writes.add(
           itemWrite(

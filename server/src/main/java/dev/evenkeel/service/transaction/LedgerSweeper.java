@@ -4,7 +4,7 @@ import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
-import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.task.BackgroundTask;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Scans the locally led ledger partitions, deletes expired entries and reports unfinished ones.
@@ -33,14 +34,12 @@ final class LedgerSweeper {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  private final Clock clock;
+  private final Supplier<TrustedTime> time;
   private final Ledger ledger;
   private final Consumer<Transaction> onUnfinished;
   private final BackgroundTask task;
 
-  // The following fields are accessed only by the background task.
-
-  private final ClockJumpGuard clockGuard;
+  // The following field is accessed only by the background task.
 
   /// By group. A pass outlives a leadership, so frequent leader changes cannot starve the last
   /// keys.
@@ -66,11 +65,10 @@ final class LedgerSweeper {
   }
 
   /// @param onUnfinished receives each transaction that has not ended; must not block
-  LedgerSweeper(Clock clock, Ledger ledger, Consumer<Transaction> onUnfinished) {
-    this.clock = clock;
+  LedgerSweeper(Supplier<TrustedTime> time, Ledger ledger, Consumer<Transaction> onUnfinished) {
+    this.time = time;
     this.ledger = ledger;
     this.onUnfinished = onUnfinished;
-    this.clockGuard = new ClockJumpGuard(clock);
     this.task = BackgroundTask.every("ledger-sweeper", POLL_INTERVAL, this::runOnce);
   }
 
@@ -83,7 +81,7 @@ final class LedgerSweeper {
     Partitioning partitioning = ledger.partitioning();
     passes.keySet().removeIf(group -> !partitioning.has(group));
     List<Partition> due = new ArrayList<>(partitioning.all());
-    long now = clock.monotonicNanos();
+    long now = time.get().monotonicNanos();
     while (!due.isEmpty() && !task.isStopped()) {
       due.removeIf(partition -> !sweepIfDue(partition, now));
     }
@@ -118,7 +116,7 @@ final class LedgerSweeper {
 
   /// Sweeps one page and returns the start of the next, or null after the last.
   private byte @Nullable [] sweep(Partition partition, byte @Nullable [] from) {
-    long cutoffMillis = clockGuard.cutoffMillis(Ledger.RETENTION);
+    long cutoffMillis = time.get().cutoffMillis(Ledger.RETENTION);
     Ledger.CleanupPage page =
         ledger.scanForCleanup(partition, from, cutoffMillis, ENTRIES_PER_PAGE);
     List<Transaction> expired = new ArrayList<>();

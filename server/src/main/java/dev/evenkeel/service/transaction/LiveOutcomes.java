@@ -3,6 +3,7 @@ package dev.evenkeel.service.transaction;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Environment;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -13,8 +14,11 @@ public final class LiveOutcomes {
 
   /// @param partitioning returns the ledger's latest known partitioning
   public LiveOutcomes(
-      Environment environment, RequestRouter router, Supplier<Partitioning> partitioning) {
-    this.ledger = new Ledger(partitioning, new PartitionClient(router), router, environment);
+      Environment environment,
+      RequestRouter router,
+      Supplier<Partitioning> partitioning,
+      Supplier<TrustedTime> time) {
+    this.ledger = new Ledger(partitioning, new PartitionClient(router), router, environment, time);
   }
 
   /// @param micros a commit time, in µs since the epoch

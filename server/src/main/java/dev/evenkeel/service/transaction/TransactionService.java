@@ -3,6 +3,7 @@ package dev.evenkeel.service.transaction;
 import dev.evenkeel.cluster.message.LocalReplica;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -31,13 +32,14 @@ public final class TransactionService {
   /// @param exists whether a group's table still exists
   public static TransactionService of(
       Environment environment,
+      Supplier<TrustedTime> time,
       Telemetry telemetry,
       Supplier<Stream<? extends LocalReplica>> localReplicas,
       RequestRouter router,
       Supplier<Partitioning> ledger,
       LongPredicate exists) {
     PartitionClient partitions = new PartitionClient(router);
-    Ledger entries = new Ledger(ledger, partitions, router, environment);
+    Ledger entries = new Ledger(ledger, partitions, router, environment, time);
     AsyncCleanup cleanup = new AsyncCleanup(environment.tasks(), partitions, entries);
     TransactionResolver resolver =
         new TransactionResolver(partitions, entries, cleanup, telemetry.probes(), exists);
@@ -48,7 +50,7 @@ public final class TransactionService {
             environment, localReplicas, partitions, entries, resolver, telemetry.probes());
     LedgerRecovery ledgerRecovery =
         new LedgerRecovery(environment, entries, resolver, telemetry.probes());
-    LedgerSweeper sweeper = new LedgerSweeper(environment.clock(), entries, ledgerRecovery::add);
+    LedgerSweeper sweeper = new LedgerSweeper(time, entries, ledgerRecovery::add);
     return new TransactionService(
         coordinator,
         List.of(cleanup.task(), recovery.task(), ledgerRecovery.task(), sweeper.task()));

@@ -49,11 +49,11 @@ record ShareRunner(
       case LIST ->
           table != null
               || transfer.isBulkPut()
-              || now() - transfer.startMillis() > TABLE_GRACE.toMillis();
+              || archive.trustedTime().hasLasted(transfer.startMillis(), TABLE_GRACE);
       case LOAD -> table == null || table.status() != Table.Status.CREATING;
       case FENCE ->
           transfer.state().bulk().isCancelled()
-              || Math.abs(now() - transfer.startMillis()) >= BULK_PUT_MIN.toMillis();
+              || archive.trustedTime().hasLasted(transfer.startMillis(), BULK_PUT_MIN);
       case WRITE, MANIFEST, READ, MERGE, PUT -> true;
     };
   }
@@ -227,7 +227,7 @@ record ShareRunner(
                 });
     if (next != null
         && next.problem() != null
-        && now - next.problem().sinceMillis() > FAILING_MAX.toMillis()) {
+        && archive.trustedTime().hasLasted(next.problem().sinceMillis(), FAILING_MAX)) {
       fail(transfer, "InternalServerError", shown);
     }
   }

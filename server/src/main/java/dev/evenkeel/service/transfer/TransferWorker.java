@@ -177,7 +177,7 @@ public final class TransferWorker {
 
   /// Forgets the transfers that ended long ago.
   private void clean() {
-    long now = archive.time().wallMillis();
+    long now = archive.trustedTime().wallMillis();
     try {
       List<Transfer> ended =
           archive.transfers().all().stream().filter(each -> !each.isRunning()).toList();

@@ -21,7 +21,9 @@ record HelpGroup(String heading, String everyday, String others) {
               "status nodes jobs alarms",
               "health slow hot availability log-level canary csm-agent"),
           new HelpGroup(
-              "Maintain a cluster", "config safe-to-stop drain decommission rollout upgrade", ""),
+              "Maintain a cluster",
+              "config safe-to-stop drain decommission rollout upgrade",
+              "clock"),
           new HelpGroup("Protect data", "backup restore keys", "archive policy encryption"),
           new HelpGroup("Replicate tables between regions", "", "peers replicas"),
           new HelpGroup("Place partitions manually", "", "partitions split move transfer"),

@@ -9,6 +9,7 @@ import dev.evenkeel.tools.cli.admin.ArchiveCommand;
 import dev.evenkeel.tools.cli.admin.AvailabilityCommand;
 import dev.evenkeel.tools.cli.admin.BackupCommand;
 import dev.evenkeel.tools.cli.admin.CanaryCommand;
+import dev.evenkeel.tools.cli.admin.ClockCommand;
 import dev.evenkeel.tools.cli.admin.CloseShardsCommand;
 import dev.evenkeel.tools.cli.admin.ConfigCommand;
 import dev.evenkeel.tools.cli.admin.CsmAgentCommand;
@@ -205,6 +206,7 @@ public final class RootCommand implements Runnable {
     commands.add("drain", () -> new DrainCommand(context));
     commands.add("decommission", () -> new DecommissionCommand(context));
     commands.add("safe-to-stop", () -> new SafeToStopCommand(context));
+    commands.add("clock", () -> ClockCommand.line(context));
     commands.add("upgrade", () -> UpgradeCommand.line(context));
     commands.add("rollout", () -> RolloutCommand.line(context));
     commands.add("backup", () -> BackupCommand.line(context));

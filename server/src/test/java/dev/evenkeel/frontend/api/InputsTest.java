@@ -20,6 +20,7 @@ import dev.evenkeel.frontend.api.stream.StreamOperations;
 import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.memory.HeapCache;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.service.stream.StreamReader;
@@ -44,9 +45,11 @@ final class InputsTest {
     TestTables tables = new TestTables();
     List<Operation> operations = new ArrayList<>(tables.all);
     RequestRouter router = new RequestRouter(tables.environment, new NoReplicas(new RouteMap()));
+    TrustedTime time = new TrustedTime(tables.environment.clock());
     TransactionService transactions =
         TransactionService.of(
             tables.environment,
+            () -> time,
             new Telemetry(),
             Stream::of,
             router,
@@ -77,6 +80,7 @@ final class InputsTest {
                 new DeletedTables(tables.items),
                 router,
                 tables.environment.clock(),
+                () -> time,
                 TableStreams.RETENTION,
                 HeapCache.NONE),
             new Arns("local"),

@@ -54,35 +54,22 @@ class ClockOffsetsTest {
   @Test
   void singleNodeTrustsItsClock() {
     assertThat(clocks.ahead()).isZero();
-    assertThat(clocks.isAhead()).isFalse();
   }
 
   @Test
   void distrustsAClockThatJumpsAhead() {
     receive(2, Duration.ofMillis(3));
     receive(3, Duration.ofMillis(-3));
-    assertThat(clocks.isAhead()).isFalse();
+    assertThat(clocks.ahead()).isZero();
     micros += DAY.toNanos() / 1_000;
-    assertThat(clocks.isAhead()).isTrue();
     advance(Duration.ofSeconds(30));
     assertThat(clocks.ahead()).isBetween(DAY.minusMillis(5), DAY.plusMillis(5));
-  }
-
-  @Test
-  void theBoundIsFiveMinutes() {
-    receive(2, ClockOffsets.AHEAD_MAX.negated());
-    receive(3, ClockOffsets.AHEAD_MAX.negated());
-    assertThat(clocks.isAhead()).isFalse();
-    receive(2, ClockOffsets.AHEAD_MAX.negated().minusMillis(1));
-    receive(3, ClockOffsets.AHEAD_MAX.negated().minusMillis(1));
-    assertThat(clocks.isAhead()).isTrue();
   }
 
   @Test
   void trustsAClockThatIsBehind() {
     receive(2, DAY);
     receive(3, DAY);
-    assertThat(clocks.isAhead()).isFalse();
     assertThat(clocks.ahead()).isEqualTo(DAY.negated());
   }
 
@@ -90,30 +77,30 @@ class ClockOffsetsTest {
   void oneLaggingPeerIsOutvoted() {
     receive(2, DAY.negated());
     receive(3, Duration.ZERO);
-    assertThat(clocks.isAhead()).isFalse();
+    assertThat(clocks.ahead()).isZero();
   }
 
   @Test
   void ofTwoClocksTheLaterOneIsDistrusted() {
     receive(2, DAY.negated());
-    assertThat(clocks.isAhead()).isTrue();
+    assertThat(clocks.ahead()).isEqualTo(DAY);
     receive(2, DAY);
-    assertThat(clocks.isAhead()).isFalse();
+    assertThat(clocks.ahead()).isZero();
   }
 
   @Test
   void ignoresPeersThatAreSilentForAMinute() {
     receive(2, DAY.negated());
     advance(Duration.ofMinutes(1));
-    assertThat(clocks.isAhead()).isTrue();
+    assertThat(clocks.ahead()).isEqualTo(DAY);
     advance(Duration.ofMillis(1));
-    assertThat(clocks.isAhead()).isFalse();
+    assertThat(clocks.ahead()).isZero();
   }
 
   @Test
   void ignoresPeersThatReportNoTime() {
     clocks.record(2, 0);
-    assertThat(clocks.isAhead()).isFalse();
+    assertThat(clocks.ahead()).isZero();
   }
 
   @Test

@@ -19,6 +19,7 @@ import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.OnePartition;
@@ -123,7 +124,7 @@ final class TableSweepTest {
   }
 
   @Test
-  void backgroundSweeperPausesWhileClockIsAhead() {
+  void backgroundSweeperFollowsTheClocksOfTheMajority() {
     Telemetry telemetry = new Telemetry();
     ExpirySweeper sweeper =
         new ExpirySweeper(
@@ -133,14 +134,19 @@ final class TableSweepTest {
             catalogue,
             new BackgroundScheduler(partition.environment(), telemetry, () -> false),
             () -> Duration.ZERO,
-            _ -> false);
+            _ -> false,
+            () -> false);
     put("past", AttributeValue.N.of(now - 1), 1);
     setPeerClocks((now - Duration.ofDays(1).toSeconds()) * 1_000_000);
     sweeper.runOnce();
     assertThat(telemetry.probes().count("expiry.item-deleted")).isZero();
-    setPeerClocks(now * 1_000_000);
-    sweeper.runOnce();
-    assertThat(telemetry.probes().count("expiry.item-deleted")).isEqualTo(1);
+    Await.until(
+        "the item is deleted",
+        () -> {
+          setPeerClocks(now * 1_000_000);
+          sweeper.runOnce();
+          return telemetry.probes().count("expiry.item-deleted") == 1;
+        });
   }
 
   @Test

@@ -21,6 +21,8 @@ import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.memory.HeapCache;
 import dev.evenkeel.replication.replica.OnePartition;
@@ -87,9 +89,10 @@ final class StreamReaderTest {
             new DeletedTables(items),
             new RequestRouter(partition.environment(), replicas),
             clock,
+            () -> new TrustedTime(clock),
             TableStreams.RETENTION,
             new HeapCache(1 << 20, () -> 0));
-    retention = new StreamRetention(clock, RetentionLimits.DEFAULT);
+    retention = new StreamRetention(RetentionLimits.DEFAULT);
     stream = reader.streams("tab", null).getFirst();
   }
 
@@ -295,63 +298,68 @@ final class StreamReaderTest {
   void recordsAreKeptForADay() throws IOException {
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(ChangePosition.START);
-    clockOffset = TableStreams.RETENTION.minusMinutes(1);
+    setClocksAhead(TableStreams.RETENTION.minusMinutes(1));
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(ChangePosition.START);
     ChangePosition last = all().getLast().position();
-    clockOffset = TableStreams.RETENTION.plusMinutes(21);
+    setClocksAhead(TableStreams.RETENTION.plusMinutes(21));
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(last);
   }
 
-  /// Sets the wall-clock time reported by two other nodes.
-  private void setPeerClocks(long wallMicros) {
-    partition.receiveClock(2, wallMicros);
-    partition.receiveClock(3, wallMicros);
+  /// Makes two other nodes report a time, which the partition's clock then follows.
+  private void setClocksAhead(Duration offset) {
+    clockOffset = offset;
+    // The median is computed at most ten times per second.
+    Await.until(
+        "the partition's clock follows its peers",
+        () -> {
+          partition.receiveClock(2, clock.wallMicros());
+          partition.receiveClock(3, clock.wallMicros());
+          return Math.abs(partition.replica().clocks().wallMillis() - clock.wallMillis()) < 1_000;
+        });
   }
 
   @Test
-  void doesNotTrimWhileClockIsAheadOfPeers() throws IOException {
-    clockOffset = TableStreams.RETENTION.plusMinutes(21);
-    long wall = partition.environment().clock().wallMicros();
-    setPeerClocks(wall);
+  void aClockThatHasJumpedTrimsNothingUntilItIsAccepted() throws IOException {
+    TrustedTime time = partition.replica().trustedTime();
+    var _ = time.state();
+    ChangePosition last = all().getLast().position();
+    setClocksAhead(TableStreams.RETENTION.plusMinutes(21));
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
-        .isEqualTo(all().getLast().position());
-    setPeerClocks(wall - Duration.ofDays(1).toNanos() / 1_000);
-    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM)).isNull();
-    partition.change(new Request.Configure(GROUP, new PartitionSchema(2, List.of(), null, null)));
-    assertThat(retention.consumedUpTo(partition.replica(), partition.replica().schema())).isNull();
-    assertThat(retention.isDoneWith(partition.replica())).isFalse();
+        .isEqualTo(ChangePosition.START);
+    time.accept(Long.MAX_VALUE);
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(last);
   }
 
   @Test
   void retentionScanResumesWhereItStopped() throws IOException {
-    StreamRetention bounded = new StreamRetention(clock, RetentionLimits.DEFAULT, 2);
+    StreamRetention bounded = new StreamRetention(RetentionLimits.DEFAULT, 2);
     partition.put("d", "1");
     List<ChangePosition> positions = all().stream().map(ChangeRecord::position).toList();
-    clockOffset = TableStreams.RETENTION.plusMinutes(21);
+    setClocksAhead(TableStreams.RETENTION.plusMinutes(21));
     assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(1));
     assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(3));
     assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(3));
     trim(positions.get(2));
     assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(3));
-    clockOffset = clockOffset.plusMinutes(1);
     partition.put("e", "1");
+    ChangePosition last = all().getLast().position();
+    setClocksAhead(clockOffset.multipliedBy(2));
     assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM))
-        .isEqualTo(all().getLast().position())
+        .isEqualTo(last)
         .isGreaterThan(positions.get(3));
   }
 
   @Test
   void clockSetBackRetainsRecords() throws IOException {
-    clockOffset = TableStreams.RETENTION.plusMinutes(21);
-    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
-        .isEqualTo(all().getLast().position());
-    clockOffset = Duration.ZERO;
+    ChangePosition last = all().getLast().position();
+    setClocksAhead(TableStreams.RETENTION.plusMinutes(21));
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(last);
+    setClocksAhead(Duration.ZERO);
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(ChangePosition.START);
-    clockOffset = TableStreams.RETENTION.plusMinutes(21);
-    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
-        .isEqualTo(all().getLast().position());
+    setClocksAhead(TableStreams.RETENTION.plusMinutes(21));
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(last);
   }
 
   @Test
@@ -359,7 +367,7 @@ final class StreamReaderTest {
     PartitionSchema off = new PartitionSchema(2, List.of(), null, null);
     partition.change(new Request.Configure(GROUP, off));
     assertThat(retention.consumedUpTo(partition.replica(), off)).isEqualTo(ChangePosition.START);
-    clockOffset = TableStreams.RETENTION.plusMinutes(21);
+    setClocksAhead(TableStreams.RETENTION.plusMinutes(21));
     assertThat(retention.consumedUpTo(partition.replica(), off)).isEqualTo(ChangePosition.END);
   }
 

@@ -19,7 +19,7 @@ class LedgerSweeperTest {
 
   private final List<Transaction> unfinished = new ArrayList<>();
   private final LedgerSweeper sweeper =
-      new LedgerSweeper(groups.environment.clock(), groups.ledger, unfinished::add);
+      new LedgerSweeper(() -> groups.time, groups.ledger, unfinished::add);
 
   private void addDone(int count) {
     List<Transaction> all = new ArrayList<>();

@@ -27,6 +27,7 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.Entropy;
@@ -93,10 +94,11 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
   private volatile LongPredicate exists = _ -> true;
 
   final Environment environment = new FastEnvironment();
+  final TrustedTime time = new TrustedTime(environment.clock());
   final RequestRouter router = new RequestRouter(environment, this);
   private final RouteMap routes = new RouteMap();
   final PartitionClient partitions = new PartitionClient(router);
-  final Ledger ledger = new Ledger(() -> WHOLE_LEDGER, partitions, router, environment);
+  final Ledger ledger = new Ledger(() -> WHOLE_LEDGER, partitions, router, environment, () -> time);
   final AsyncCleanup cleanup = new AsyncCleanup(environment.tasks(), partitions, ledger);
   private final Probes probes = new Telemetry().probes();
   final TransactionResolver resolver =
@@ -421,7 +423,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
     TaskRunner runner = runner();
     runner.start(recovery.task());
     runner.start(ledgerRecovery.task());
-    runner.start(new LedgerSweeper(environment.clock(), ledger, ledgerRecovery::add).task());
+    runner.start(new LedgerSweeper(() -> time, ledger, ledgerRecovery::add).task());
   }
 
   void startCleanup() {
@@ -440,6 +442,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
     keepEndedEntries();
     return TransactionService.of(
         environment,
+        () -> time,
         telemetry,
         () -> node.node().needingMaintenance().stream(),
         router,

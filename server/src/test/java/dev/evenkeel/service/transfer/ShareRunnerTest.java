@@ -11,6 +11,8 @@ import dev.evenkeel.cluster.router.InMemorySystemTable;
 import dev.evenkeel.cluster.router.Tables;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.format.TextFormats;
+import dev.evenkeel.platform.deletion.TrustedTime;
+import dev.evenkeel.platform.environment.SteppedClock;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.OnePartition;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -23,7 +25,8 @@ import org.junit.jupiter.api.Test;
 /// Tests the last stage of an import.
 class ShareRunnerTest {
   private final InMemorySystemTable items = new InMemorySystemTable();
-  private final TransferStore transfers = new TransferStore(items, Duration.ofHours(8));
+  private final TransferStore transfers =
+      new TransferStore(items, Duration.ofHours(8), () -> new TrustedTime(new SteppedClock()));
 
   @Test
   void staleCatalogueDoesNotEndAnImportBeforeItsTableIsLoaded() throws IOException {

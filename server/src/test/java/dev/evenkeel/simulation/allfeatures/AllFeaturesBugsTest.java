@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 class AllFeaturesBugsTest extends MutantSuite {
   @Override
   protected List<Mutant> mutants() {
+    Check.Seedable wrongClocks = plan(Procedure.PRUNE_UNDER_WRONG_CLOCKS);
     return List.of(
         mutant("applies a transaction in only one of its groups")
             .patch(
@@ -82,13 +83,43 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "platform/deletion/DeferredDeletion.java",
                 "long due = running + waitMillis;",
                 "long due = running;")
-            .caughtBy(startFarAhead().seed(1), broken(Guarantee.KEPT)),
+            .caughtBy(plan(Procedure.MISTYPE_RETENTION).seed(1), broken(Guarantee.KEPT)),
         mutant("deletes expired history without a wait")
             .patch(
                 "platform/deletion/DeferredDeletion.java",
                 "long due = running + waitMillis;",
                 "long due = candidate.boundary() == Candidate.WHOLE ? running + waitMillis : running;")
-            .caughtBy(startFarAhead().seed(27), broken(Guarantee.HONEST)),
+            .caughtBy(
+                "ExpiredDataTest.aWrongClockThatWasAcceptedCanStillBeCorrected",
+                "the history of table orders"),
+        mutant("trusts the wall clock")
+            .patch(
+                "platform/deletion/TrustedTime.java", "state == null || isDisabled ||", "true ||")
+            .caughtBy(wrongClocks.seed(1), "has expired early"),
+        mutant("trusts the wall clock at a start")
+            .patch(
+                "replication/storagenode/TrustedTimeFile.java",
+                "stored != null || newestCommitMicros > 0",
+                "false")
+            .caughtBy(wrongClocks.seed(1), "has expired early"),
+        mutant("TTL trusts the wall clock")
+            .patch("service/expiry/ExpirySweeper.java", "fresh.covers(table, time)", "true")
+            .caughtBy(wrongClocks.seed(1), "an item has expired early"),
+        mutant("stream retention trusts the wall clock")
+            .patch(
+                "replication/storagenode/StreamRetention.java",
+                "partition.trustedTime()",
+                "partition.clocks()")
+            .caughtBy(wrongClocks.seed(1), "a stream record has expired early"),
+        mutant("tokens expire by the wall clock")
+            .patch(
+                "service/transaction/LedgerSweeper.java",
+                "cutoffMillis(Ledger.RETENTION)",
+                "wall().wallMillis() - Ledger.RETENTION.toMillis()")
+            .caughtBy(wrongClocks.seed(1), "a token has expired early"),
+        mutant("history expires by the wall clock")
+            .patch("service/archive/HistoryNeeds.java", "context.trustedTime()", "context.time()")
+            .caughtBy(wrongClocks.seed(1), broken(Guarantee.HONEST)),
         mutant("deletes a timeline without watching it")
             .patch("control/backups/TimelineDeletion.java", "requireQuiet(id, issued);", "")
             .caughtBy(plan(Procedure.DELETE_RUNNING_TIMELINE).seed(1), broken(Guarantee.KEPT)),
@@ -144,18 +175,6 @@ class AllFeaturesBugsTest extends MutantSuite {
     List<Plan.Step> steps = Collections.nCopies(6, new Plan.Step(0, procedure, List.of(trouble)));
     return simulation(
         "all features with " + trouble,
-        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
-  }
-
-  private static Check.Seedable startFarAhead() {
-    List<Plan.Step> steps =
-        List.of(
-            new Plan.Step(1, Procedure.CHANGE_ACCESS, List.of()),
-            new Plan.Step(1, Procedure.KEEP_BACKUPS, List.of()),
-            new Plan.Step(1, Procedure.ROLLING_RESTART, List.of()),
-            new Plan.Step(1, Procedure.CHANGE_ACCESS, List.of(Trouble.START_FAR_AHEAD)));
-    return simulation(
-        "all features with a start far ahead",
         seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
   }
 

@@ -126,6 +126,7 @@ public final class AllFeaturesScenario {
   private void finish() {
     all.awaitCalm();
     all.note("all trouble has ended");
+    all.clusters.forEach(Cluster::acceptClock);
     for (Cluster cluster : all.clusters) {
       check(cluster);
       cluster.global().awaitTransaction();

@@ -75,13 +75,7 @@ final class BulkLoad {
     Map<String, String> items = puts.items(table);
     String status = BulkPuts.status(end);
     boolean isComplete = status.equals("COMPLETED");
-    // After a step of the clocks, a short outage can look like an hour of failures.
-    Guarantee.BULK.require(
-        isComplete
-            || (status.equals("CANCELLED")
-                ? wasCancelled
-                : status.equals("FAILED") && cluster.hadClockStep()),
-        end);
+    Guarantee.BULK.require(isComplete || (status.equals("CANCELLED") && wasCancelled), end);
     for (int i = 0; i < ITEMS; i++) {
       String value = items.getOrDefault(BulkPuts.key(i), "nothing");
       if (i % STRIDE == 0 && i < overwritten) {

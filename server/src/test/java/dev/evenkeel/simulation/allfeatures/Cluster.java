@@ -191,6 +191,29 @@ final class Cluster {
     clock.set(deployment.now(), SimulatedClock.WALL_MICROS_AT_START + errorMicros);
   }
 
+  /// Sets the clocks ahead for good, which the operator soon accepts.
+  void advanceClock(long micros) {
+    setClock(micros);
+    clock.advance(deployment.now(), SimulatedClock.WALL_MICROS_AT_START + micros);
+    deployment.simulator.after(
+        Calls.SECOND,
+        "accept the clock",
+        () -> calls.send(calls.anyProcess(), "AcceptClock", rightTime(), _ -> {}));
+  }
+
+  /// Ends the lag of deletions that follows every step forward, including a correction.
+  void acceptClock() {
+    if (hadClockStep()) {
+      calls.ok("AcceptClock", rightTime());
+    }
+  }
+
+  private String rightTime() {
+    long micros =
+        SimulatedClock.WALL_MICROS_AT_START + deployment.advancedMicros() + deployment.now();
+    return "{'UpTo':%d}".formatted(micros / 1_000_000);
+  }
+
   /// Whether the clocks were ever set, after which some times may not be restorable.
   boolean hadClockStep() {
     return firstClockStep != Long.MAX_VALUE;

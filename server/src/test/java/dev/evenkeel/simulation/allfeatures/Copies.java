@@ -401,8 +401,6 @@ final class Copies {
           .map(Responses::text)
           // No other problem follows from the simulated trouble.
           .filter(problem -> !(cluster.hadClockStep() && problem.contains("clock was set back")))
-          .filter(problem ->
-              !(cluster.hadClockStep() && cluster.housekeeping.isAboutPrunedHistory(problem)))
           .filter(problem -> !(cluster.hadPowerFailure && problem.startsWith("known gap")))
           .forEach(problem -> Guarantee.HONEST.require(problem.isEmpty(), cluster.name(), problem));
     });

@@ -205,9 +205,7 @@ final class Deployment {
     };
   }
 
-  /// Streams then drop their records, as if a day had passed.
   Runnable startFarAhead(Cluster cluster, long errorMicros) {
-    dayBegan = now();
     Trouble.POWER_FAILURE.begin(cluster).run();
     return missetClock(cluster, errorMicros);
   }
@@ -215,7 +213,7 @@ final class Deployment {
   void advanceClocks(long micros) {
     advancedMicros += micros;
     dayBegan = now();
-    clusters.forEach(cluster -> cluster.setClock(advancedMicros));
+    clusters.forEach(cluster -> cluster.advanceClock(advancedMicros));
   }
 
   void notePausedMajority(Cluster cluster, long nanos) {
@@ -247,6 +245,7 @@ final class Deployment {
   void checkConvergence() {
     clusters.forEach(cluster -> cluster.global().pause());
     eventually(() -> {
+      clusters.forEach(Cluster::acceptClock);
       long start = now();
       Map<ReplicaView, Map<String, String>> scans = new LinkedHashMap<>();
       clusters.forEach(cluster -> scans.put(cluster.global().view, cluster.items(Site.TABLE)));

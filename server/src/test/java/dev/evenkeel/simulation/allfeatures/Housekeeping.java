@@ -11,12 +11,9 @@ import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.ExpiredData;
 import dev.evenkeel.tools.client.Responses;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// What a cluster deletes automatically, and what its operator does about that. Checks guarantee 12
@@ -25,9 +22,6 @@ final class Housekeeping {
   private static final long WAIT_NANOS = Cluster.DELETION_WAIT.toNanos();
   private static final Duration MONTH = Duration.ofDays(30);
   private static final long WINDOW_MICROS = Duration.ofDays(35).toNanos() / 1_000;
-  private static final Pattern HISTORY = Pattern.compile("the history of (.+) before (\\S+Z)");
-  private static final Pattern LOST_TIMES =
-      Pattern.compile("(?::| cannot be restored to) times from \\S+Z to (\\S+Z)");
 
   private final Cluster cluster;
   private final Deployment all;
@@ -38,14 +32,7 @@ final class Housekeeping {
   /// A time to which the cluster has offered to restore a table.
   private @Nullable Offer offer;
 
-  private final List<Pruned> pruned = new ArrayList<>();
-
   private record Offer(CheckedTable table, long seconds, String timeline) {}
-
-  /// History that the operator has deleted without the wait.
-  ///
-  /// @param owner as the cluster names it, such as "table orders"
-  private record Pruned(String owner, Instant before) {}
 
   Housekeeping(Cluster cluster) {
     this.cluster = cluster;
@@ -131,27 +118,13 @@ final class Housekeeping {
         continue;
       }
       if (id.startsWith("backup-")) {
+        backups.checkExpired(backupId(id), all.now());
         backups.surrender(backupId(id));
-      } else {
+      } else if (all.advancedMicros() > 0) {
         offer = null;
-      }
-      Matcher history = HISTORY.matcher(Responses.text(each.get("description")));
-      if (history.matches()) {
-        pruned.add(new Pruned(history.group(1), Instant.parse(history.group(2))));
       }
     }
     return expired.prune(list);
-  }
-
-  /// Whether an audit's finding concerns only history that the operator has pruned. If a clock that
-  /// was ahead had expired it, it is promised again after the correction.
-  boolean isAboutPrunedHistory(String finding) {
-    Matcher lost = LOST_TIMES.matcher(finding);
-    return lost.find()
-        && pruned.stream()
-            .anyMatch(each ->
-                finding.substring(0, lost.start()).endsWith(each.owner)
-                    && !Instant.parse(lost.group(1)).isAfter(each.before));
   }
 
   /// Returns the ID in a backup's ARN, or in its entry in the list of expired data.

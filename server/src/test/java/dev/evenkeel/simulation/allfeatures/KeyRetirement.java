@@ -47,6 +47,7 @@ final class KeyRetirement {
     for (int attempt = 0; attempt < ATTEMPTS && file.has(old); attempt++) {
       all.advanceClocks((attempt == 0 ? DAYS : 2) * DAY_MICROS);
       all.sleep(20 * Calls.SECOND);
+      cluster.acceptClock();
       cluster.housekeeping.prune();
       all.sleep(2 * Calls.SECOND);
       retire(old, attempt == ATTEMPTS - 1);

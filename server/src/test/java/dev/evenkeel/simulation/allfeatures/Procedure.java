@@ -39,6 +39,7 @@ public enum Procedure {
   RESTORE_ELSEWHERE(cluster -> new Copies(cluster).restoreElsewhere()),
   KEEP_BACKUPS(cluster -> cluster.housekeeping.protect()),
   MISTYPE_RETENTION(cluster -> cluster.housekeeping.mistypeRetention()),
+  PRUNE_UNDER_WRONG_CLOCKS(cluster -> new WrongClocks(cluster).run()),
   RETIRE_KEY(cluster -> new KeyRetirement(cluster).run()),
   MISTYPE_ARCHIVE(cluster -> new ArchiveChanges(cluster).mistype()),
   MOVE_ARCHIVE(cluster -> new ArchiveChanges(cluster).move()),

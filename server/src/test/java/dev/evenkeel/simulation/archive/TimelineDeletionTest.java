@@ -57,7 +57,8 @@ class TimelineDeletionTest {
 
   private void confirm(Calls calls, String id) {
     String code = Calls.member(delete(calls, id, ""), "code");
-    calls.sleep(601 * SECOND);
+    // A monotonic clock can be 5% slow.
+    calls.sleep(632 * SECOND);
     assertThat(delete(calls, id, code).body()).contains("deleted timeline");
   }
 

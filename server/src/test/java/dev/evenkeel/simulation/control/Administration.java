@@ -103,6 +103,8 @@ public record Administration(Calls calls, RandomGenerator random) {
         "MovePartition",
         "{'Partition':'%s','From':%d,'To':%d}".formatted(partition, node.number(), other));
     tryOnce("ForgetRoutes", "{}");
+    tryOnce("DescribeClock", "{}");
+    tryOnce("AcceptClock", "{'UpTo':1}");
     tryOnce("RestoreRegion", "{'DryRun':true}");
     tryOnce("ListNodes", "{}");
     calls.ok("DrainNode", number(node));

@@ -355,6 +355,19 @@ public final class Calls {
     simulator.await(what, condition);
   }
 
+  /// Sets all clocks ahead for good, and has the cluster trust them.
+  public void advanceClocksTo(long errorMicros) {
+    region.clockError(errorMicros);
+    acceptClock();
+  }
+
+  /// Waits until all processes have seen the latest step of the clocks, and accepts it.
+  public void acceptClock() {
+    sleep(SECOND / 2);
+    ok("AcceptClock", "{}");
+    sleep(SECOND / 2);
+  }
+
   public void sleep(long nanos) {
     simulator.sleep(nanos);
   }

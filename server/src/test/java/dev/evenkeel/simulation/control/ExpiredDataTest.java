@@ -106,7 +106,7 @@ class ExpiredDataTest {
   private void takeThreeBackups() {
     schedule("rate(1 day)", Duration.ofDays(30).toSeconds());
     for (int day = 0; day < 3; day++) {
-      calls.region.clockError(day * DAY_MICROS);
+      calls.advanceClocksTo(day * DAY_MICROS);
       String name = "daily-" + (day + 1);
       calls.until(
           "ListBackups",
@@ -119,6 +119,7 @@ class ExpiredDataTest {
     calls.stopRegion();
     calls.region.clockError(clockErrorMicros);
     calls.startRegion();
+    calls.acceptClock();
   }
 
   /// Writes two items with a snapshot after each, and returns a time between them, in seconds.
@@ -213,7 +214,7 @@ class ExpiredDataTest {
   }
 
   @Test
-  void aStartWithAClockThatIsFarAheadDeletesNothing() {
+  void aWrongClockThatWasAcceptedCanStillBeCorrected() {
     setRecovery(true, 35);
     long between = writeHistory();
     calls.create("gone");
@@ -230,7 +231,7 @@ class ExpiredDataTest {
     assertThat(expired.list().body())
         .contains(
             "backup daily-3", "the final backup of table gone", "the history of table orders");
-    calls.region.clockError(2 * DAY_MICROS);
+    calls.advanceClocksTo(2 * DAY_MICROS);
     calls.sleep(2 * WAIT);
 
     assertThat(backups(calls)).containsAll(before);
@@ -247,7 +248,7 @@ class ExpiredDataTest {
     setRecovery(true, 35);
     calls.delete("orders");
     calls.create("other");
-    calls.region.clockError(36 * DAY_MICROS);
+    calls.advanceClocksTo(36 * DAY_MICROS);
     String id = ExpiredData.ids(expired.list(), "the final backup").getFirst();
     calls.ok("KeepExpiredData", "{'Id':'%s'}".formatted(id));
     expired.prune(expired.list());
@@ -308,7 +309,7 @@ class ExpiredDataTest {
   @Test
   void aSnapshotStaysWhileItsSuccessorIsDamaged() {
     writeHistory();
-    calls.region.clockError(2 * DAY_MICROS);
+    calls.advanceClocksTo(2 * DAY_MICROS);
     String id = ExpiredData.ids(expired.list(), "the history of table orders").getFirst();
     String pairs = "/pairs/%016x/".formatted(Long.parseLong(id.substring("history-".length())));
     List<String> objects =
@@ -339,7 +340,7 @@ class ExpiredDataTest {
     calls.sleep(SECOND);
     snapshot();
     assertThat(plainSnapshots()).isNotEmpty();
-    calls.region.clockError(2 * DAY_MICROS);
+    calls.advanceClocksTo(2 * DAY_MICROS);
     calls.sleep(WAIT + 20 * SECOND);
     assertThat(plainSnapshots()).isEmpty();
     calls.checkBackup("orders", "copy", Set.of("a"));

@@ -77,7 +77,7 @@ class GlobalExpiryTest extends ThreeRegions {
     List<World.Delivery> late = List.copyOf(sent);
     expireUnseenBy(west);
     east.calls.ok("SplitPartition", "{'TableName':'global','At':'80'}");
-    world.sites().forEach(site -> site.jumpClock(25 * 3_600 * SECOND_MICROS));
+    world.sites().forEach(site -> site.passTime(25 * 3_600 * SECOND_MICROS));
     east.calls.await("the backlog is dropped", () -> east.hits("global.backlog-dropped") > 0);
     world.heal();
     west.awaitValue("k", null);

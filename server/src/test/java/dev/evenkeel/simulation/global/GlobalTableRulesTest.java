@@ -163,7 +163,7 @@ class GlobalTableRulesTest extends ThreeRegions {
     west.awaitValue("k", "v");
     east.calls.ok("SplitPartition", "{'TableName':'global','At':'80'}");
     sleep(3);
-    world.sites().forEach(site -> site.jumpClock(25 * 3_600 * SECOND_MICROS));
+    world.sites().forEach(site -> site.passTime(25 * 3_600 * SECOND_MICROS));
     east.calls.await(
         "the parent is dropped", () -> east.table().schema().partitioning().retained().isEmpty());
     sleep(10);
@@ -177,8 +177,8 @@ class GlobalTableRulesTest extends ThreeRegions {
     world.cut(east, west);
     east.put("k", "v");
     east.delete("old");
-    east.jumpClock(25 * 3_600 * SECOND_MICROS);
-    west.jumpClock(25 * 3_600 * SECOND_MICROS);
+    east.passTime(25 * 3_600 * SECOND_MICROS);
+    west.passTime(25 * 3_600 * SECOND_MICROS);
     sleep(15);
     world.heal();
     world.drop(request -> request.operation().equals("Compare"));

@@ -78,6 +78,12 @@ public final class Site {
         .forEach(node -> node.machine().jumpClock(micros));
   }
 
+  /// Sets the clocks ahead for good, so that data expires.
+  void passTime(long micros) {
+    jumpClock(micros);
+    calls.acceptClock();
+  }
+
   long seconds() {
     return calls.anyProcess().machine().wallMicros().orElseThrow() / 1_000_000;
   }

@@ -24,10 +24,13 @@ class AdmissionServersTest {
   /// Returns the router's view of its peers once only the given zones have the admission role.
   private Peers peers(String zones) {
     region.region.whenReceived(message ->
-        message instanceof LivenessMessage.Heartbeat(var beat, long time, var disks, var about)
+        message
+                instanceof
+                LivenessMessage.Heartbeat(var beat, long time, long trusted, var disks, var about)
             ? new LivenessMessage.Heartbeat(
                 beat,
                 time,
+                trusted,
                 disks,
                 new NodeReport(
                     about.zone(),

@@ -108,6 +108,7 @@ final class StandIn implements Receiver<NodeMessage> {
         new LivenessMessage.Heartbeat(
             support.heartbeat(now()),
             environment.clock().wallMicros(),
+            0,
             PeerDisks.State.HEALTHY,
             new NodeReport(
                 Layout.zone(number),
@@ -160,7 +161,7 @@ final class StandIn implements Receiver<NodeMessage> {
 
   @Override
   public void message(long from, NodeMessage message) {
-    if (message instanceof LivenessMessage.Heartbeat(var heartbeat, _, _, var report)) {
+    if (message instanceof LivenessMessage.Heartbeat(var heartbeat, _, _, _, var report)) {
       messenger.send(
           from, new LivenessMessage.Supports(support.onHeartbeat(from, heartbeat, now())));
       if (report.map() == NodeReport.MapRole.SERVER && !mapServers.contains(from)) {

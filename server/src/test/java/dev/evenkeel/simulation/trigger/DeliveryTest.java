@@ -101,7 +101,7 @@ class DeliveryTest {
     String uuid = table.map("audit", "LATEST", ",'MaximumRetryAttempts':0");
     table.putAll("a");
     table.awaitMember(uuid, "LastProcessingResult", "PROBLEM: cannot reach the host");
-    table.region.clockError(Duration.ofMinutes(6).toNanos() / 1_000);
+    table.calls.advanceClocksTo(Duration.ofMinutes(6).toNanos() / 1_000);
     table.calls.until("ListAlarms", "{}", alarms -> alarms.body().contains("TriggerStalled"));
     assertThat(table.awaitStatus("lags by 6 minutes").integer("lagMillis")).isGreaterThan(360_000);
     assertThat(table.region.telemetry().scrape())
@@ -117,7 +117,7 @@ class DeliveryTest {
   @Test
   void oldRecordsAreDiscarded() throws IOException {
     table.putAll("ab");
-    table.region.clockError(Duration.ofMinutes(2).toNanos() / 1_000);
+    table.calls.advanceClocksTo(Duration.ofMinutes(2).toNanos() / 1_000);
     table.calls.sleep(2 * SECOND);
     table.putAll("c");
     table.map("audit", "TRIM_HORIZON", ",'MaximumRecordAgeInSeconds':60" + TO_BUCKET);
@@ -225,7 +225,7 @@ class DeliveryTest {
   void trimmedRecordsAreReportedAndDeliveryContinues() {
     String uuid = table.map("audit", "LATEST", ",'Enabled':false");
     table.putAll("ab");
-    table.region.clockError(Duration.ofHours(25).toNanos() / 1_000);
+    table.calls.advanceClocksTo(Duration.ofHours(25).toNanos() / 1_000);
     table.calls.sleep(90 * SECOND / 2);
     table.putAll("c");
     table.setEnabled(uuid, true);
@@ -238,13 +238,13 @@ class DeliveryTest {
   @ValueSource(booleans = {false, true})
   void trimmedRecordsAreReportedBeforeTheFirstDelivery(boolean hasTried) {
     table.putAll("ab");
-    table.region.clockError(Duration.ofHours(23).toNanos() / 1_000);
+    table.calls.advanceClocksTo(Duration.ofHours(23).toNanos() / 1_000);
     table.calls.sleep(5 * SECOND);
     table.handler = _ -> new FunctionTransport.Unavailable("status 503");
     String uuid = table.map("audit", "TRIM_HORIZON", ",'Enabled':" + hasTried);
     table.calls.sleep(5 * SECOND);
     table.setEnabled(uuid, false);
-    table.region.clockError(Duration.ofHours(25).toNanos() / 1_000);
+    table.calls.advanceClocksTo(Duration.ofHours(25).toNanos() / 1_000);
     table.calls.sleep(45 * SECOND);
     table.handler = _ -> TriggeredTable.OK;
     table.received.clear();
@@ -270,7 +270,7 @@ class DeliveryTest {
     String large = "x".repeat(64 << 10);
     table.put("a", large);
     table.expectBatches();
-    table.region.clockError(Duration.ofMinutes(6).toNanos() / 1_000);
+    table.calls.advanceClocksTo(Duration.ofMinutes(6).toNanos() / 1_000);
     table.calls.until("ListAlarms", "{}", alarms -> alarms.body().contains("TriggerStalled"));
 
     releases.forEach(Runnable::run);

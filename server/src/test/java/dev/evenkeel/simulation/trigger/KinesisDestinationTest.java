@@ -251,9 +251,9 @@ class KinesisDestinationTest {
       write(10);
       calls.sleep(SECOND);
     }
-    region.clockError(TimeUnit.HOURS.toMicros(23));
+    calls.advanceClocksTo(TimeUnit.HOURS.toMicros(23));
     awaitAlarm("the Kinesis destination of table orders lags");
-    region.clockError(TimeUnit.HOURS.toMicros(25));
+    calls.advanceClocksTo(TimeUnit.HOURS.toMicros(25));
     calls.sleep(60 * SECOND);
     kinesis.isDown = false;
 

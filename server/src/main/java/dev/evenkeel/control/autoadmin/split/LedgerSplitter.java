@@ -120,7 +120,7 @@ public final class LedgerSplitter {
     @Nullable Split split = ledger().end(parent);
     if (split != null
         && split.state() != Split.State.PLANNED
-        && Math.abs(nowMillis() - split.millis()) >= REDIRECT_PERIOD.toMillis()) {
+        && region.peers().trustedTime().hasLasted(split.millis(), REDIRECT_PERIOD)) {
       change(split, known -> known.with(Split.State.SETTLED));
       partitions.dropSplitParent(ledger(), parent);
     }

@@ -3,12 +3,13 @@ package dev.evenkeel.control.autoadmin.table;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.task.BackgroundTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Drops the partitions of deleted tables once their streams are no longer readable. This happens a
 /// day after the deletion, or sooner if many tables are deleted, as in tests.
@@ -18,18 +19,18 @@ public final class DeletedTableCleaner {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
-  private final Clock clock;
+  private final Supplier<TrustedTime> time;
   private final DeletedTables deleted;
   private final PartitionAdmin partitions;
   private final Duration streamRetention;
   private final BackgroundTask task;
 
-  /// Creates the cleaner.
-  ///
-  /// @param clock the region clock, because a single node's clock could be a day ahead
   public DeletedTableCleaner(
-      Clock clock, DeletedTables deleted, PartitionAdmin partitions, RetentionLimits retention) {
-    this.clock = clock;
+      Supplier<TrustedTime> time,
+      DeletedTables deleted,
+      PartitionAdmin partitions,
+      RetentionLimits retention) {
+    this.time = time;
     this.deleted = deleted;
     this.partitions = partitions;
     this.streamRetention = retention.streams();
@@ -43,7 +44,7 @@ public final class DeletedTableCleaner {
   }
 
   void runOnce() throws IOException {
-    long now = clock.wallMillis();
+    long now = time.get().wallMillis();
     List<Table> newestFirst =
         deleted.all().stream()
             .sorted(Comparator.comparingLong(DeletedTables::deletedMillis).reversed())

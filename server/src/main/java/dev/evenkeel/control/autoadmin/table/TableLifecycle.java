@@ -7,13 +7,14 @@ import dev.evenkeel.data.model.RestoreState.Phase;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSettings;
-import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ public final class TableLifecycle {
   /// space, before dropping them instead.
   private static final Duration RETIRE_TIMEOUT = Duration.ofSeconds(30);
 
-  private final Clock time;
+  private final Supplier<TrustedTime> time;
   private final Catalogue catalogue;
   private final DeletedTables deleted;
   private final PartitionAdmin partitions;
@@ -39,7 +40,7 @@ public final class TableLifecycle {
   /// @param isBeingBackedUp whether the items of a table being deleted are still needed
   /// @param isHeld whether a test wants a table to keep its state for now
   public TableLifecycle(
-      Clock time,
+      Supplier<TrustedTime> time,
       Catalogue catalogue,
       DeletedTables deleted,
       PartitionAdmin partitions,
@@ -125,7 +126,7 @@ public final class TableLifecycle {
   private void finish(Table table) {
     TableSettings.@Nullable Recovery before = table.settings().recovery();
     TableSettings.@Nullable Recovery recovery =
-        before == null ? null : new TableSettings.Recovery(before.days(), time.wallMillis());
+        before == null ? null : new TableSettings.Recovery(before.days(), nowMillis());
     catalogue.replace(
         table,
         table
@@ -149,7 +150,15 @@ public final class TableLifecycle {
         partitions.drop(index.definition().partitioning());
       }
     }
-    catalogue.replace(table, updated(table, time.wallMillis()));
+    long trustedMillis = time.get().wallMillis();
+    catalogue.replace(
+        table,
+        updated(table, nowMillis())
+            .withDerivedState(state -> state.withoutExpiredStreams(trustedMillis)));
+  }
+
+  private long nowMillis() {
+    return time.get().wall().wallMillis();
   }
 
   /// Returns the table's state after all pending updates have been applied.
@@ -199,7 +208,7 @@ public final class TableLifecycle {
       throw new IOException(
           "a backup or restore of the table is in progress, such as its SYSTEM backup");
     }
-    long since = deleted.retain(table, time.wallMillis());
+    long since = deleted.retain(table, nowMillis(), time.get().wallMillis());
     if (since == DeletedTables.NO_STREAMS) {
       partitions.drop(table.schema().partitioning());
     } else {
@@ -219,7 +228,7 @@ public final class TableLifecycle {
     try {
       partitions.retire(table.schema().partitioning());
     } catch (IOException e) {
-      if (time.wallMillis() - since < RETIRE_TIMEOUT.toMillis()) {
+      if (!time.get().hasLasted(since, RETIRE_TIMEOUT)) {
         throw e;
       }
       partitions.drop(table.schema().partitioning());

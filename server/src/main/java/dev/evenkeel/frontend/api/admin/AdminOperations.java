@@ -42,6 +42,8 @@ public final class AdminOperations {
           Map.entry("/admin/v1/forget-routes", SERVICE + ".ForgetRoutes"),
           Map.entry("/admin/v1/upgrade-status", SERVICE + ".DescribeUpgrade"),
           Map.entry("/admin/v1/upgrade-finalize", SERVICE + ".FinalizeUpgrade"),
+          Map.entry("/admin/v1/clock", SERVICE + ".DescribeClock"),
+          Map.entry("/admin/v1/clock-accept", SERVICE + ".AcceptClock"),
           Map.entry("/admin/v1/archive", SERVICE + ".DescribeArchive"),
           Map.entry("/admin/v1/archive-verify", SERVICE + ".VerifyArchive"),
           Map.entry("/admin/v1/archive-snapshot", SERVICE + ".SnapshotArchive"),

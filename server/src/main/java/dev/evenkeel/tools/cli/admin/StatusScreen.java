@@ -1,11 +1,13 @@
 package dev.evenkeel.tools.cli.admin;
 
+import dev.evenkeel.data.admin.ClockReport;
 import dev.evenkeel.data.admin.GlobalTableReport;
 import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.data.admin.NodeList;
 import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
 import dev.evenkeel.tools.cli.shell.TextTable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +29,7 @@ final class StatusScreen {
   private static final int PROBLEMS_MAX = 5;
   private static final int NODES_MAX = 12;
   private static final int JOBS_MAX = 5;
+  private static final Duration LAG_SHOWN = Duration.ofHours(1);
 
   private final StatusReport status;
   private final List<String> lines = new ArrayList<>();
@@ -79,6 +82,7 @@ final class StatusScreen {
     settingWarnings(status)
         .forEach(warning -> warn("its processes have different settings", warning));
     scrub();
+    clock();
     globalTables();
     if (nodes.stream().anyMatch(node -> Set.of("away", "full", "slow").contains(node.state()))) {
       caveats.add("a node needs attention");
@@ -184,6 +188,16 @@ final class StatusScreen {
                       + findings
                       + (findings == 1 ? " finding" : " findings")
                       + ": see 'evenkeel scrub --status'"));
+    }
+  }
+
+  /// A short lag is normal after a restart, and harmless.
+  private void clock() {
+    @Nullable ClockReport clock = status.clock();
+    if (clock != null && clock.jumped()) {
+      warn("its clock has jumped", ClockCommand.lag(clock));
+    } else if (clock != null && clock.lagSeconds() > LAG_SHOWN.toSeconds()) {
+      lines.add("  " + ClockCommand.lag(clock));
     }
   }
 

@@ -17,6 +17,7 @@ export const REMEDIES = {
   DiskSpaceLow: 'Enlarge the disk, or add a node to the zone.',
   HeapNearlyFull: 'Restart the process with a larger --memory.',
   ClockSkew: 'Repair the time synchronization.',
+  ClockJumped: "Correct the clocks within a day, or run 'evenkeel clock accept' if they are right.",
   CertificateExpiring: 'Replace the certificate files. The process reloads them.',
   TaskFailing: "Resolve the task's last error, which the process has also logged.",
   JobPaused: "Find the cause of the crashes in the node's log. Then run 'evenkeel jobs --pace normal'.",

@@ -17,6 +17,7 @@ import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.ManualEnvironment;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Bugs;
@@ -45,6 +46,7 @@ final class TableLifecycleTest {
   private final InMemorySystemTable items = new InMemorySystemTable();
   private final Catalogue catalogue = Catalogue.open(items);
   private final ManualEnvironment environment = new ManualEnvironment();
+  private final TrustedTime time = new TrustedTime(environment.clock());
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final CapturedWarnings warnings = CapturedWarnings.ofPackage(TaskRunner.class);
   private final Telemetry telemetry = new Telemetry();
@@ -110,12 +112,7 @@ final class TableLifecycleTest {
   private TaskRunner start() {
     TaskRunner runner = new TaskRunner(environment, telemetry, () -> isLeader);
     new TableLifecycle(
-            environment.clock(),
-            catalogue,
-            new DeletedTables(items),
-            partitions,
-            _ -> false,
-            _ -> false)
+            () -> time, catalogue, new DeletedTables(items), partitions, _ -> false, _ -> false)
         .start(environment, runner);
     return runner;
   }
@@ -320,9 +317,9 @@ final class TableLifecycleTest {
   void dropsRetiredPartitionsAfterStreamRetention() throws Exception {
     DeletedTables deleted = new DeletedTables(items);
     DeletedTableCleaner retired =
-        new DeletedTableCleaner(environment.clock(), deleted, partitions, RetentionLimits.DEFAULT);
+        new DeletedTableCleaner(() -> time, deleted, partitions, RetentionLimits.DEFAULT);
     Table table = Tables.rich(2, "abc", Table.Status.DELETING);
-    deleted.retain(table, environment.wallMillis);
+    deleted.retain(table, environment.wallMillis, environment.wallMillis);
     long deadline = environment.wallMillis + TableStreams.RETENTION.toMillis();
     environment.wallMillis = deadline - 1;
     retired.runOnce();
@@ -338,11 +335,12 @@ final class TableLifecycleTest {
     DeletedTables deleted = new DeletedTables(items);
     for (int i = 0; i < DeletedTableCleaner.RETAINED_MAX + 2; i++) {
       deleted.retain(
-          Tables.rich(1_000 - i, "abc" + i, Table.Status.DELETING), 1_800_000_000_000L + i);
+          Tables.rich(1_000 - i, "abc" + i, Table.Status.DELETING),
+          1_800_000_000_000L + i,
+          1_800_000_000_000L);
     }
     environment.wallMillis = 1_800_000_001_000L;
-    new DeletedTableCleaner(environment.clock(), deleted, partitions, RetentionLimits.DEFAULT)
-        .runOnce();
+    new DeletedTableCleaner(() -> time, deleted, partitions, RetentionLimits.DEFAULT).runOnce();
     assertThat(calls).containsExactly("drop 999", "drop 1000");
     assertThat(deleted.all()).hasSize(DeletedTableCleaner.RETAINED_MAX);
   }
