@@ -142,7 +142,7 @@ class DatabaseTest {
             "\"archive\":{},\"encryption\":{\"archiveKey\":\"\"",
             "\"scrub\":{\"schedule\":\"on\"")
         .endsWith(
-            "\"findings\":[]},\"globalTables\":[],\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
+            "\"jumped\":false},\"globalTables\":[],\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
     call(
         "UpdateTable",
         "{'TableName':'Music','AttributeDefinitions':[{'AttributeName':'Song','AttributeType':'S'}],'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'by-song','KeySchema':[{'AttributeName':'Song','KeyType':'HASH'}],'Projection':{'ProjectionType':'KEYS_ONLY'}}}]}");

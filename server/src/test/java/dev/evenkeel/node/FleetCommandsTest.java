@@ -34,6 +34,12 @@ class FleetCommandsTest extends NodeCommands {
   }
 
   @Test
+  void theClockIsShownAndAccepted() {
+    assertThat(succeed("clock", "accept")).startsWith("Data expires by the cluster's clock");
+    assertThat(succeed("clock", "status", "--json")).contains("'lagSeconds':0,");
+  }
+
+  @Test
   void rejectsRemovingRunningOrUnknownNode() {
     assertRejected(1, "Node 1 is running: stop it first", "decommission", "1");
     assertRejected(1, "The region has no node 7", "decommission", "7");

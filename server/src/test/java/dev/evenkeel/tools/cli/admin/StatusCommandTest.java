@@ -70,6 +70,21 @@ class StatusCommandTest {
         .containsExactly("evenkeel: 2 is away", "evenkeel: 3 too");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3600,false,scrub",
+    "50400,false,are 14 hours late",
+    "600,true,its clock has jumped",
+  })
+  void aLongLagOfDeletionsOrAJumpIsShown(long lag, boolean jumped, String text) throws Exception {
+    String clock =
+        ",'clock':{'wallTime':'2026-01-01T14:00:00Z','trustedTime':'2026-01-01T00:00:00Z','lagSeconds':%d,'lagEndsInSeconds':7200,'jumped':%s}"
+            .formatted(lag, jumped);
+    run(List.of(status(ARCHIVE + clock + ",'state':'sound','problems':[]")), "--text");
+    assertThat(out.toString(UTF_8)).contains(text);
+    assertThat(out.toString(UTF_8).contains("That ends in 2 hours")).isEqualTo(lag != 3600);
+  }
+
   @Test
   void problemsAreDecodedWhereverTheyAppear() throws Exception {
     String status = status(ARCHIVE + ",'problems':['cannot read \\'a\\''],'state':'failing'");
