@@ -223,6 +223,7 @@ final class Wiring {
                 router,
                 system,
                 startupState.tombstones(),
+                scrubs,
                 live.partitionBytesMax(),
                 options.retention(),
                 isMultiProcess,

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -292,6 +293,24 @@ public final class ScrubStore {
     ScrubRun run = request.cached();
     return !unresolved().isEmpty()
         || (run.isRunning() && run.scope().task().source() != ScrubMessage.CheckReplicas.MAJORITY);
+  }
+
+  /// Returns why the replicas of the selected partitions must stay where they are, or null. A move
+  /// rebuilds a replica from the others, so it could destroy the only right one. Does not block.
+  public @Nullable String objectionToMoves(LongPredicate partitions) {
+    return unresolved().stream()
+        .filter(each ->
+            each.kind() == ScrubFinding.Kind.REPLICA
+                && each.state() == ScrubFinding.State.OPEN
+                && partitions.test(each.group()))
+        .findFirst()
+        .map(each ->
+            "the replicas of partition "
+                + each.group()
+                + " differ; first choose the right one with 'evenkeel scrub repair "
+                + each.group()
+                + "'")
+        .orElse(null);
   }
 
   /// Returns the cached findings that are not resolved.

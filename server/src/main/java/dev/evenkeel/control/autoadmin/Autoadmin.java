@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.catalogue.JobStore;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
+import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.catalogue.UnusedPages;
@@ -74,6 +75,7 @@ public final class Autoadmin {
       RequestRouter router,
       SystemTable items,
       Tombstones tombstones,
+      ScrubStore scrubs,
       Supplier<Long> partitionBytesMax,
       RetentionLimits retention,
       boolean rebalances,
@@ -159,6 +161,10 @@ public final class Autoadmin {
     return splits;
   }
 
+  public ScrubStore scrubs() {
+    return setup.scrubs;
+  }
+
   public Surveyor surveyor() {
     return surveyor;
   }
@@ -202,7 +208,15 @@ public final class Autoadmin {
         new SplitParentCleaner(nodes, region.catalogue(), splits, ledgerSplitter, dropConditions)
             .task());
     runner.start(
-        new Rebalancer(clock, region, setup.router, jobs, surveyor, nodeRegistry, setup.rebalances)
+        new Rebalancer(
+                clock,
+                region,
+                setup.router,
+                jobs,
+                surveyor,
+                nodeRegistry,
+                setup.scrubs,
+                setup.rebalances)
             .task());
   }
 }

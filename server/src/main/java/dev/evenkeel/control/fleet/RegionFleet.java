@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.Job.Subject;
 import dev.evenkeel.cluster.catalogue.JobSource;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.catalogue.JobStore;
+import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.ReplicaDistribution;
@@ -58,6 +59,7 @@ public final class RegionFleet implements Fleet {
   private final JobStore jobs;
   private final List<JobSource> jobSources;
   private final Surveyor surveyor;
+  private final ScrubStore scrubs;
   private final VerdictService verdicts;
   private final StopPermits permits;
   private final UpdateReadiness updateReadiness;
@@ -85,6 +87,7 @@ public final class RegionFleet implements Fleet {
     this.jobs = autoadmin.jobs();
     this.jobSources = jobSources;
     this.surveyor = autoadmin.surveyor();
+    this.scrubs = autoadmin.scrubs();
     this.verdicts = new VerdictService(environment, region, replicas, surveyor);
     this.permits = new StopPermits(items, region, verdicts);
     this.updateReadiness = new UpdateReadiness(region, verdicts);
@@ -228,7 +231,15 @@ public final class RegionFleet implements Fleet {
   @Override
   public Plan drain(int node, boolean isDryRun) {
     requireKnown(node);
-    RegionView.DependentGroups dependents = region.dependentGroups(surveyor.survey(), node);
+    Survey survey = surveyor.survey();
+    @Nullable String finding =
+        scrubs.objectionToMoves(partition ->
+            survey.groups().stream()
+                .anyMatch(group -> group.number() == partition && group.hasMember(node)));
+    if (finding != null) {
+      throw ApiException.validation("Node " + node + " cannot be drained, because " + finding);
+    }
+    RegionView.DependentGroups dependents = region.dependentGroups(survey, node);
     int remaining = dependents.groups();
     String message =
         count(remaining, "replica")

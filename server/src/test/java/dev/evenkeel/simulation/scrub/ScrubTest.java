@@ -13,6 +13,7 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
@@ -256,9 +257,12 @@ class ScrubTest {
         .contains(
             "no majority (node 1, node 2, node 3 = archive)", "evenkeel scrub repair " + table);
     assertThat(get(nodes.get(0), item)).isNull();
+    String drain = "{'Node':3,'DryRun':true}";
+    region.calls.until("DrainNode", drain, each -> each.body().contains("scrub repair " + table));
 
     assertThat(findings(region.repair(table, "3")))
         .allMatch(each -> each.startsWith("replica resolved"));
+    region.calls.until("DrainNode", drain, ClientResponse::isOk);
     assertThat(get(nodes.get(0), item)).isEqualTo(right);
     region.assertAllEqual();
   }

@@ -2,6 +2,7 @@ package dev.evenkeel.control.autoadmin.balance;
 
 import dev.evenkeel.cluster.catalogue.Job;
 import dev.evenkeel.cluster.catalogue.Job.State;
+import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
@@ -28,13 +29,16 @@ final class JobExecutor {
   private final SortedMap<Long, Route> routes;
   private final Surveyor surveyor;
   private final NodeRegistry nodeRegistry;
+  private final ScrubStore scrubs;
   private final Set<Long> connected;
 
   JobExecutor(
       RegionView region,
       SortedMap<Long, Route> routes,
       Surveyor surveyor,
-      NodeRegistry nodeRegistry) {
+      NodeRegistry nodeRegistry,
+      ScrubStore scrubs) {
+    this.scrubs = scrubs;
     this.nodeRegistry = nodeRegistry;
     this.surveyor = surveyor;
     this.region = region;
@@ -76,6 +80,10 @@ final class JobExecutor {
         region.rejectionReason(configuration, subject.from(), subject.to());
     if (objection != null) {
       return job.ended(State.FAILED, objection);
+    }
+    @Nullable String finding = scrubs.objectionToMoves(group -> group == subject.partition());
+    if (finding != null) {
+      return job.with(State.WAITING, job.done(), finding);
     }
     long target = region.steady(subject.to());
     if (target == 0) {

@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.catalogue.Job.State;
 import dev.evenkeel.cluster.catalogue.Job.Subject;
 import dev.evenkeel.cluster.catalogue.JobStore;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.membership.NodeRegistry;
@@ -62,6 +63,7 @@ public final class Rebalancer {
   private final JobStore jobs;
   private final Surveyor surveyor;
   private final NodeRegistry nodeRegistry;
+  private final ScrubStore scrubs;
   private final RequestRouter router;
   private final boolean rebalances;
   private final Clock clock;
@@ -91,7 +93,9 @@ public final class Rebalancer {
       JobStore jobs,
       Surveyor surveyor,
       NodeRegistry nodeRegistry,
+      ScrubStore scrubs,
       boolean rebalances) {
+    this.scrubs = scrubs;
     this.rebalances = rebalances;
     this.region = region;
     this.jobs = jobs;
@@ -140,7 +144,7 @@ public final class Rebalancer {
   private void reconcile() {
     SortedMap<Long, Route> routes = region.routes();
     pollsToSkip = routes.size() / GROUPS_PER_POLL;
-    jobs.step(new JobExecutor(region, routes, surveyor, nodeRegistry)::step);
+    jobs.step(new JobExecutor(region, routes, surveyor, nodeRegistry, scrubs)::step);
     addRepairJobs(routes);
     boolean isBusy =
         jobs.latest().stream()
