@@ -39,7 +39,7 @@ final class FileSamples {
           case "evenkeel.format", "cluster" -> identity(name, bytes);
           case "alarm-receivers" -> receivers(name, bytes);
           case CrashGuard.FILE -> new Decoded(text).writesText(text, () -> text);
-          case TrustedTimeFile.NAME -> {
+          case TrustedTimeFile.NAME, TrustedTimeFile.NAME + ".new" -> {
             TrustedTime.State state = Objects.requireNonNull(TrustedTimeFile.parse(text));
             yield new Decoded(state).writesText(text, () -> TrustedTimeFile.format(state));
           }

@@ -73,8 +73,9 @@ public final class KeptBackups {
   /// Checks a backup that the region lists as expired. An operator may delete it at once.
   public void checkExpired(String id, long now) {
     @Nullable Listed backup = listed.get(id);
-    Guarantee.KEPT.require(
-        backup == null || expiredFor(backup, now) > 0, "a backup has expired early:", backup);
+    if (backup != null) {
+      Guarantee.KEPT.require(expiredFor(backup, now) > 0, "a backup has expired early:", backup);
+    }
   }
 
   private long expiredFor(Listed backup, long now) {

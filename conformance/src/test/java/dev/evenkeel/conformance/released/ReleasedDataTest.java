@@ -90,6 +90,10 @@ final class ReleasedDataTest {
       assertIndexes(ddb);
       assertSettings(ddb);
       assertTokensRetained(ddb);
+      if (archive.form() == Form.NODES) {
+        // A cluster's downtime delays its deletions.
+        region.client().call("EvenkeelAdmin_1.AcceptClock", "{}").ok();
+      }
       assertChangesPropagate(ddb, streams);
       if (archive.isPartitioned()) {
         ReleasedPartitionsTest.assertSplitTableIsIntactAndRestorable(region, ddb);

@@ -192,7 +192,9 @@ class AlarmsTest {
     // The archive cannot tell the repeated times apart, and may report that.
     assertThat(observed.delivered)
         .filteredOn(alarm -> !alarm.symptom().summary().contains("clock was set back"))
-        .allMatch(alarm -> alarm.symptom().is(AlarmKind.CLOCK_SKEW));
+        .anyMatch(alarm -> alarm.symptom().is(AlarmKind.CLOCK_JUMPED))
+        .allMatch(alarm ->
+            alarm.symptom().is(AlarmKind.CLOCK_SKEW) || alarm.symptom().is(AlarmKind.CLOCK_JUMPED));
   }
 
   /// Run with `-Dalarms.hours=168` for a week.
