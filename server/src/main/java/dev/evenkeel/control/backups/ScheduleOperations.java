@@ -207,8 +207,6 @@ public record ScheduleOperations(
     List<Long> runs = schedule.rule().nextMillis(time.wallMillis(), RUNS_SHOWN);
     List<Backup> expired = runner.expired(schedule);
     out.strings("nextRuns", runs.stream().map(at -> Instant.ofEpochMilli(at).toString()).toList())
-        // The CLI of release 0.6.0 requires this member.
-        .strings("warnings", List.of())
         .number("expiredCount", expired.size())
         .array("expired");
     for (Backup backup : expired.reversed().stream().limit(EXPIRED_MAX).toList()) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Scrub's view of a replica: its snapshots at digest entries, and the means to repair it. Backups
@@ -114,17 +115,18 @@ public final class ScrubAccess {
   ///
   /// @return whether the time has passed, and every transaction that held locks then has ended
   public boolean closeTime(long micros) {
+    Request.CloseTime request = new Request.CloseTime(replica.group(), micros);
+    return await(caller -> replica.writes().change(request, caller))
+        instanceof WriteOutcome.Transacted;
+  }
+
+  private WriteOutcome await(Consumer<Writes.Caller> write) {
     CompletableFuture<WriteOutcome> result = new CompletableFuture<>();
     long deadline = node.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
     replica
         .serial()
-        .execute(() ->
-            replica
-                .writes()
-                .change(
-                    new Request.CloseTime(replica.group(), micros),
-                    new Writes.Caller(result::complete, deadline, CallTimer.NONE)));
-    return result.join() instanceof WriteOutcome.Transacted;
+        .execute(() -> write.accept(new Writes.Caller(result::complete, deadline, CallTimer.NONE)));
+    return result.join();
   }
 
   /// Proposes a correction and waits for its outcome.
@@ -132,16 +134,7 @@ public final class ScrubAccess {
   /// @return whether it changed anything
   /// @throws IOException if this replica cannot write to the group's log
   public boolean propose(Correction correction) throws IOException {
-    CompletableFuture<WriteOutcome> result = new CompletableFuture<>();
-    long deadline = node.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
-    replica
-        .serial()
-        .execute(() ->
-            replica
-                .writes()
-                .correct(
-                    correction, new Writes.Caller(result::complete, deadline, CallTimer.NONE)));
-    return switch (result.join()) {
+    return switch (await(caller -> replica.writes().correct(correction, caller))) {
       case WriteOutcome.Applied _ -> true;
       case WriteOutcome.ConditionFailed _ -> false;
       case WriteOutcome.Unavailable(var reason) -> throw new IOException(reason);

@@ -177,6 +177,18 @@ public final class BackupPositioner {
     return taken.stream().allMatch(each -> fixed.overlaps(each.partition()));
   }
 
+  static Position position(
+      ReplicaState state, long entry, List<Long> holders, List<String> committed) {
+    return new Position(
+        state.partition(),
+        state.appliedSlot(),
+        state.newestCommit(),
+        state.items().bytes(),
+        entry,
+        holders,
+        committed);
+  }
+
   /// Has all replicas take a snapshot at a new digest entry. If the log cannot take one, only the
   /// leader takes a snapshot.
   private Optional<Position> take(Backup backup, StorageReplica leader) throws IOException {
@@ -190,16 +202,7 @@ public final class BackupPositioner {
     if (snapshot == null) {
       return Optional.empty();
     }
-    ReplicaState state = snapshot.state();
-    Position position =
-        new Position(
-            state.partition(),
-            state.appliedSlot(),
-            state.newestCommit(),
-            state.items().bytes(),
-            entry,
-            holders,
-            List.of());
+    Position position = position(snapshot.state(), entry, holders, List.of());
     held.add(backup.id(), position, holders.getFirst(), snapshot);
     return Optional.of(position);
   }

@@ -8,7 +8,6 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSet;
 import dev.evenkeel.platform.task.Parallel;
 import dev.evenkeel.replication.partition.OrphanedLocks;
-import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.ScrubAccess;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.replica.TimeCuts;
@@ -130,16 +129,9 @@ record CutPositions(
     if (!isUsable) {
       return Optional.empty();
     }
-    ReplicaState state = snapshot.state();
     Position position =
-        new Position(
-            state.partition(),
-            state.appliedSlot(),
-            state.newestCommit(),
-            state.items().bytes(),
-            cut.id(),
-            BackupPositioner.holders(leader),
-            committed);
+        BackupPositioner.position(
+            snapshot.state(), cut.id(), BackupPositioner.holders(leader), committed);
     held.add(backup.id(), position, leader.route().leader(), snapshot.contents());
     return Optional.of(position);
   }
