@@ -27,6 +27,15 @@ import java.util.stream.Stream;
 final class FileSamples {
   private FileSamples() {}
 
+  /// The file is empty when it is created.
+  private static Decoded trustedTime(String text) {
+    if (text.isEmpty()) {
+      return new Decoded(text);
+    }
+    TrustedTime.State state = Objects.requireNonNull(TrustedTimeFile.parse(text));
+    return new Decoded(state).writesText(text, () -> TrustedTimeFile.format(state));
+  }
+
   static Decoded file(String name, byte[] bytes) throws IOException {
     String text = new String(bytes, UTF_8);
     Decoded decoded =
@@ -39,10 +48,7 @@ final class FileSamples {
           case "evenkeel.format", "cluster" -> identity(name, bytes);
           case "alarm-receivers" -> receivers(name, bytes);
           case CrashGuard.FILE -> new Decoded(text).writesText(text, () -> text);
-          case TrustedTimeFile.NAME, TrustedTimeFile.NAME + ".new" -> {
-            TrustedTime.State state = Objects.requireNonNull(TrustedTimeFile.parse(text));
-            yield new Decoded(state).writesText(text, () -> TrustedTimeFile.format(state));
-          }
+          case TrustedTimeFile.NAME, TrustedTimeFile.NAME + ".new" -> trustedTime(text);
           case "master.key" -> KeySamples.masterKey(bytes);
           case "access-keys.json" -> KeySamples.file(bytes);
           default -> SegmentSamples.file(name, bytes);

@@ -184,7 +184,6 @@ public final class Autoadmin {
     LocalNodes nodes = region.localNodes();
     Catalogue catalogue = region.catalogue();
     Clock clock = setup.environment.clock();
-    Clock regionTime = region.peers().time();
     new TableLifecycle(
             nodes::trustedTime, catalogue, deleted, partitions, this::isBeingBackedUp, setup.isHeld)
         .start(setup.environment, runner);

@@ -4,6 +4,7 @@ import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -108,13 +109,13 @@ public final class TrustedTime implements Clock {
 
   /// Continues from what an earlier run has stored.
   public void resume(State stored) {
-    var _ = now(() -> state = stored.advanced(0, wallMicros));
+    var _ = change(_ -> stored.advanced(0, wallMicros));
   }
 
   /// Returns the state to store. A node without a time of its own takes the wall clock's, so call
   /// this only once the peers have had the chance to report theirs.
   public State state() {
-    return now(() -> state = state == null ? State.at(wallMicros) : state);
+    return change(known -> known == null ? State.at(wallMicros) : known);
   }
 
   /// Returns the time to report to peers, or 0 if the node has none.
@@ -132,13 +133,21 @@ public final class TrustedTime implements Clock {
   /// Trusts the wall clock, but no time after the given one.
   public void accept(long micros) {
     var _ =
-        now(() -> {
+        change(known -> {
           long own = Math.min(micros, wallMicros);
-          State before = state == null ? State.at(own) : state;
-          return state =
-              new State(
-                  Math.max(before.ownMicros, own), before.candidateMicros, before.waitedMicros);
+          return known == null
+              ? State.at(own)
+              : new State(
+                  Math.max(known.ownMicros, own), known.candidateMicros, known.waitedMicros);
         });
+  }
+
+  private State change(Function<@Nullable State, State> change) {
+    return now(() -> {
+      State next = change.apply(state);
+      state = next;
+      return next;
+    });
   }
 
   public Reading read() {
