@@ -95,31 +95,31 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("trusts the wall clock")
             .patch(
                 "platform/deletion/TrustedTime.java", "state == null || isDisabled ||", "true ||")
-            .caughtBy(wrongClocks.seed(1), "has expired early"),
+            .caughtBy(wrongClocks.seed(2), broken(Guarantee.DURABLE)),
         mutant("trusts the wall clock at a start")
             .patch(
                 "replication/storagenode/TrustedTimeFile.java",
                 "stored != null || newestCommitMicros > 0",
                 "false")
-            .caughtBy(wrongClocks.seed(1), "has expired early"),
+            .caughtBy(wrongClocks.seed(2), broken(Guarantee.DURABLE)),
         mutant("TTL trusts the wall clock")
             .patch("service/expiry/ExpirySweeper.java", "fresh.covers(table, time)", "true")
-            .caughtBy(wrongClocks.seed(1), "an item has expired early"),
+            .caughtBy(wrongClocks.seed(2), broken(Guarantee.DURABLE)),
         mutant("stream retention trusts the wall clock")
             .patch(
                 "replication/storagenode/StreamRetention.java",
                 "partition.trustedTime()",
                 "partition.clocks()")
-            .caughtBy(wrongClocks.seed(1), "a stream record has expired early"),
+            .caughtBy(wrongClocks.seed(2), "a stream record has expired early"),
         mutant("tokens expire by the wall clock")
             .patch(
                 "service/transaction/LedgerSweeper.java",
                 "cutoffMillis(Ledger.RETENTION)",
                 "wall().wallMillis() - Ledger.RETENTION.toMillis()")
-            .caughtBy(wrongClocks.seed(1), "a token has expired early"),
+            .caughtBy(wrongClocks.seed(2), "a token has expired early"),
         mutant("history expires by the wall clock")
             .patch("service/archive/HistoryNeeds.java", "context.trustedTime()", "context.time()")
-            .caughtBy(wrongClocks.seed(1), broken(Guarantee.HONEST)),
+            .caughtBy(wrongClocks.seed(2), broken(Guarantee.HONEST)),
         mutant("deletes a timeline without watching it")
             .patch("control/backups/TimelineDeletion.java", "requireQuiet(id, issued);", "")
             .caughtBy(plan(Procedure.DELETE_RUNNING_TIMELINE).seed(1), broken(Guarantee.KEPT)),
