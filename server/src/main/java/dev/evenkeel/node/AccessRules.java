@@ -144,8 +144,13 @@ final class AccessRules {
   Gate gate(AccessKeys keys, Database database, Clock clock) {
     Iam iam = database.iam();
     BooleanSupplier needsSignature = () -> needsSignature(keys);
+    Authenticator authenticator =
+        Authenticator.whenConfigured(needsSignature, iam.credentials(), settings.region(), clock);
     return new Gate(
-        Authenticator.whenConfigured(needsSignature, iam.credentials(), settings.region(), clock),
+        (head, body) -> {
+          database.storage().peers().trustedTime().onRequest(() -> Authenticator.claimedTime(head));
+          return authenticator.authenticate(head, body);
+        },
         new Sessions(iam.credentials(), iam.signOuts(), needsSignature, clock),
         iam.dispatcher(),
         settings.access().isMonitoringPrivate() ? iam.authorizer() : null,
@@ -223,7 +228,7 @@ final class AccessRules {
 
   private static CommandException noKeyRemains() {
     return CommandException.failure(
-        "the data directory has had access keys, but all have been removed or lost; run 'evenkeel keys add', or pass --allow-anonymous to accept any credentials");
+        "the data directory has had access keys, but all have been removed or lost; run 'evenkeel keys add' with this --data-dir, or pass --allow-anonymous to accept any credentials");
   }
 
   /// A router stores no keys.
@@ -257,12 +262,12 @@ final class AccessRules {
   private CommandException missingKeys() {
     if (hasLostKeys) {
       return CommandException.failure(
-          "keys/access-keys.json is missing from the data directory; put it back, or run 'evenkeel keys add'");
+          "keys/access-keys.json is missing from the data directory; put it back, or run 'evenkeel keys add' with this --data-dir");
     }
     return CommandException.failure(
         "without access keys, anyone could use a node that listens on "
             + settings.bind()
-            + "; add a key first (evenkeel keys add, or --initial-key-id) or listen on 127.0.0.1"
+            + "; add a key first (evenkeel keys add with this --data-dir, or --initial-key-id) or listen on 127.0.0.1"
             + (settings.member() == null ? "; for local tests, pass --allow-anonymous" : ""));
   }
 }

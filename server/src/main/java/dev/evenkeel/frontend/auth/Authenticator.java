@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.auth;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.environment.Clock;
+import java.time.Instant;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,12 @@ public interface Authenticator {
     } catch (ApiException _) {
       return null;
     }
+  }
+
+  /// Returns the time on the client's clock, or null if the request has none in the SDKs' format.
+  static @Nullable Instant claimedTime(RequestHead head) {
+    @Nullable String sent = head.header("x-amz-date");
+    return sent == null ? null : SignatureParser.parseUsualTime(sent);
   }
 
   /// Returns the access key that a request claims to be signed with. Returns null if it has no

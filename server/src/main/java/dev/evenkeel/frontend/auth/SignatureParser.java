@@ -188,7 +188,7 @@ final class SignatureParser {
 
   /// Parses the format that all SDKs send, or returns null. Parsing and formatting it with a
   /// formatter takes a third of the time of a verification.
-  private static @Nullable Instant parseUsualTime(String sent) {
+  static @Nullable Instant parseUsualTime(String sent) {
     if (sent.length() != BASIC_CHARS || sent.charAt(8) != 'T' || sent.charAt(15) != 'Z') {
       return null;
     }

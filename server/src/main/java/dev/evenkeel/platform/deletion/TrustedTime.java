@@ -2,6 +2,7 @@ package dev.evenkeel.platform.deletion;
 
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -51,6 +52,8 @@ public final class TrustedTime implements Clock {
 
   private boolean hasJumped;
   private volatile boolean isDisabled;
+  private volatile boolean isLagging;
+  private volatile boolean isDisputed;
 
   /// What a node stores across restarts.
   ///
@@ -150,6 +153,21 @@ public final class TrustedTime implements Clock {
     });
   }
 
+  /// Compares the wall clock with a client's while this time lags, and otherwise costs nothing.
+  ///
+  /// @param sent supplies the time of a request, or null if it has none
+  public void onRequest(Supplier<@Nullable Instant> sent) {
+    @Nullable Instant time = isLagging && !isDisputed ? sent.get() : null;
+    if (time != null && time.plus(TOLERANCE).toEpochMilli() < wall.wallMillis()) {
+      isDisputed = true;
+    }
+  }
+
+  /// Whether a client's clock has been far behind the wall clock since its latest step.
+  public boolean isDisputed() {
+    return isDisputed;
+  }
+
   public Reading read() {
     return now(() -> {
       if (state == null || isDisabled || !isFarAhead(wallMicros, state.ownMicros)) {
@@ -211,10 +229,12 @@ public final class TrustedTime implements Clock {
       if (Math.abs(step) > STEP_MICROS) {
         steadySinceMicros = shown;
         steadyAtMicros = at;
+        isDisputed = false;
       }
       if (state != null) {
         state = state.advanced(elapsed, shown);
-        hasJumped = (hasJumped || step > TOLERANCE_MICROS) && isFarAhead(shown, state.ownMicros);
+        isLagging = isFarAhead(shown, state.ownMicros);
+        hasJumped = isLagging && (hasJumped || step > TOLERANCE_MICROS);
       }
       return action.get();
     } finally {

@@ -68,7 +68,7 @@ public final class ExpirySweeper {
       Supplier<Duration> delay,
       Predicate<Table> keepsExpired,
       BooleanSupplier isForDevelopment) {
-    this.fresh = new FreshExpiries(isForDevelopment);
+    this.fresh = new FreshExpiries(isForDevelopment, () -> nodes.trustedTime().isDisputed());
     fresh.follow(nodes.trustedTime().read());
     nodes.forEach(node -> node.setExpiryListener(fresh::onWrites));
     this.delay = delay;
@@ -119,7 +119,8 @@ public final class ExpirySweeper {
     if (table == null || keepsExpired.test(table)) {
       return 0;
     }
-    long cutoff = cutoff(fresh.covers(table, time) ? time.wallMicros() : time.micros());
+    boolean isFresh = fresh.covers(table, time);
+    long cutoff = cutoff(isFresh ? time.wallMicros() : time.micros());
     long oldest = -1;
     byte[] next = new byte[0];
     try {
@@ -127,6 +128,10 @@ public final class ExpirySweeper {
         long now = ItemExpiry.clock(replica.schema(), replica.global().state().floor(), cutoff);
         ItemExpiry.Page page =
             ItemExpiry.due(replica.store(), replica.partition(), next, now, PAGE);
+        if (isFresh && !fresh.covers(table, time)) {
+          // A client with another clock may have written to this page.
+          return 0;
+        }
         oldest = oldest < 0 ? page.oldestSecond() : oldest;
         next = page.next();
         delete(replica, table.schema(), page.items(), now);

@@ -20,6 +20,9 @@ import java.util.function.BooleanSupplier;
 /// clock, so that clock is right for the items and tables that were created since its last step.
 /// Whatever is not remembered here only expires later.
 ///
+/// If a client has another clock, the server's may be the wrong one. Only an expiry that is close
+/// to the wall clock's time then shows that it was computed from that clock.
+///
 /// [#onWrites] is thread-safe. Only the sweeper calls the other methods.
 final class FreshExpiries {
   private static final long BYTES_MAX = 4 << 20;
@@ -28,20 +31,25 @@ final class FreshExpiries {
   private static final int ENTRY_BYTES = 64;
 
   private final BooleanSupplier isForDevelopment;
+  private final BooleanSupplier isDisputed;
 
   /// The stored keys of the expiry entries.
   private final NavigableSet<byte[]> entries = new ConcurrentSkipListSet<>(Arrays::compareUnsigned);
 
   private final AtomicLong bytes = new AtomicLong();
   private volatile boolean isActive;
+  private volatile long wallSecond;
   private long sinceMicros;
 
-  FreshExpiries(BooleanSupplier isForDevelopment) {
+  /// @param isDisputed see [TrustedTime#isDisputed]
+  FreshExpiries(BooleanSupplier isForDevelopment, BooleanSupplier isDisputed) {
+    this.isDisputed = isDisputed;
     this.isForDevelopment = isForDevelopment;
   }
 
   /// Must precede each use of a new reading of the wall clock.
   void follow(TrustedTime.Reading time) {
+    wallSecond = TimeUnit.MICROSECONDS.toSeconds(time.wallMicros());
     isActive = time.lag().isPositive() && isForDevelopment.getAsBoolean();
     if (!isActive || time.steadySinceMicros() != sinceMicros) {
       entries.forEach(this::remove);
@@ -75,7 +83,11 @@ final class FreshExpiries {
   }
 
   private void add(byte[] entry) {
-    if (bytes.get() < BYTES_MAX && entries.add(entry)) {
+    boolean isByWallClock =
+        !isDisputed.getAsBoolean()
+            || Math.abs(StoredKeys.expirySecond(entry) - wallSecond)
+                <= TrustedTime.TOLERANCE.toSeconds();
+    if (isByWallClock && bytes.get() < BYTES_MAX && entries.add(entry)) {
       bytes.addAndGet(entry.length + ENTRY_BYTES);
     }
   }
@@ -90,6 +102,7 @@ final class FreshExpiries {
   boolean covers(Table table, TrustedTime.Reading time) {
     long created = table.identity().createdMillis();
     return isActive
+        && !isDisputed.getAsBoolean()
         && TimeUnit.MICROSECONDS.toMillis(sinceMicros) <= created
         && created <= TimeUnit.MICROSECONDS.toMillis(time.wallMicros());
   }

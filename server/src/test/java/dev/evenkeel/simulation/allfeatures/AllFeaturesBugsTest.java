@@ -101,9 +101,12 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "replication/storagenode/TrustedTimeFile.java",
                 "stored != null || newestCommitMicros > 0",
                 "false")
-            .caughtBy(wrongClocks.seed(2), broken(Guarantee.DURABLE)),
+            .caughtBy(wrongClocks.seed(2), broken(Guarantee.READS)),
         mutant("TTL trusts the wall clock")
-            .patch("service/expiry/ExpirySweeper.java", "fresh.covers(table, time)", "true")
+            .patch(
+                "service/expiry/ExpirySweeper.java",
+                "isFresh ? time.wallMicros() : time.micros()",
+                "time.wallMicros()")
             .caughtBy(wrongClocks.seed(2), broken(Guarantee.DURABLE)),
         mutant("stream retention trusts the wall clock")
             .patch(

@@ -43,6 +43,8 @@ final class WrongClocks {
         """
             .formatted(table, table, cluster.seconds() + 3_600);
     calls.ok("TransactWriteItems", transaction);
+    // The ledger records the end of a transaction after its response.
+    all.sleep(SECOND);
 
     survive(all.missetClock(cluster, ERROR_MICROS), transaction);
     all.noteArchiveDelay(cluster);

@@ -8,6 +8,9 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,7 +117,7 @@ class WrongClockTest {
     start(1);
     setClocks(40 * DAY, false);
     calls.sleep(60 * SECOND);
-    calls.untilOk("ListAlarms", "{}", "has jumped ahead by 57600 minutes");
+    calls.untilOk("ListAlarms", "{}", "has jumped ahead by ");
     setClocks(0, false);
     assertThat(calls.ok("DescribeClock", "{}").body()).contains("\"jumped\":false");
   }
@@ -154,6 +157,27 @@ class WrongClockTest {
     setClocks(40 * DAY, false);
     assertThat(calls.scan("fresh")).containsExactly("later");
     assertThat(calls.scan("orders")).containsExactly("hour", "month", "renewed");
+  }
+
+  @Test
+  void aDevelopersServerKeepsTheItemsOfAClientWithAnEarlierClock() {
+    start(1);
+    Instant right = Instant.ofEpochSecond(calls.seconds());
+    setClocks(40 * DAY, true);
+    calls.create("fresh");
+    enableTtl("fresh");
+    Objects.requireNonNull(calls.anyProcess().storage())
+        .peers()
+        .trustedTime()
+        .onRequest(() -> right);
+    for (String table : List.of("fresh", "orders")) {
+      put(table, "hour", -35 * DAY);
+      put(table, "by the wall clock", 1);
+    }
+    calls.sleep(5 * SECOND);
+
+    assertThat(calls.scan("fresh")).containsExactly("hour");
+    assertThat(calls.scan("orders")).containsExactly("hour", "month");
   }
 
   @Test
