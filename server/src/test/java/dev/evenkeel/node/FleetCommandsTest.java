@@ -35,7 +35,7 @@ class FleetCommandsTest extends NodeCommands {
 
   @Test
   void theClockIsShownAndAccepted() {
-    assertThat(succeed("clock", "accept")).startsWith("Data expires by the cluster's clock");
+    assertThat(succeed("clock", "accept")).startsWith("Accepted the cluster's clock");
     assertThat(succeed("clock", "status", "--json")).contains("'lagSeconds':0,");
   }
 

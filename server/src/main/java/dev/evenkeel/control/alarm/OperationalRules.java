@@ -65,7 +65,7 @@ public record OperationalRules(
     add(
         AlarmKind.ARCHIVE_PROBLEM,
         archive.get(),
-        "the archive is full, unreachable or damaged; check 'evenkeel status'",
+        "the archive is full, unreachable or damaged, or a clock was set back; check 'evenkeel status'",
         symptoms);
     @Nullable ClusterId rival = region.localNodes().messenger().rival();
     if (rival != null) {

@@ -1,6 +1,8 @@
 package dev.evenkeel.control.status;
 
+import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.data.admin.ClockReport;
+import dev.evenkeel.data.model.Durations;
 import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
@@ -52,16 +54,29 @@ public record ClockOperations(LocalNodes nodes, Runnable save) {
         time.hasJumped());
   }
 
-  public List<Symptom> symptoms() {
+  static List<Problem> problems(LocalNodes nodes) {
     ClockReport clock = describe(nodes);
     return clock.jumped()
         ? List.of(
+            new Problem(
+                "clock",
+                "jumped",
+                "the cluster's clock has jumped ahead by "
+                    + Durations.inWords(Math.round(clock.lagSeconds() / 60.0) * 60)
+                    + ": correct it within a day, or run 'evenkeel clock accept' if it is right",
+                "the cluster's clock is trusted again"))
+        : List.of();
+  }
+
+  public List<Symptom> symptoms() {
+    return problems(nodes).stream()
+        .map(each ->
             new Symptom(
                 AlarmKind.CLOCK_JUMPED,
                 Symptom.REGION,
-                "the cluster's clock has jumped ahead by " + clock.lagSeconds() / 60 + " minutes",
-                "correct the clocks within a day, or run 'evenkeel clock accept' if they are right"))
-        : List.of();
+                each.message(),
+                "a wrong time server, or a clock that was set by hand"))
+        .toList();
   }
 
   private static String text(long micros) {

@@ -107,6 +107,7 @@ public final class RegionHealth {
     problems.addAll(disaster.problems());
     problems.addAll(disaster.backups().problems());
     problems.addAll(replication.problems());
+    problems.addAll(ClockOperations.problems(nodes));
     problems.addAll(limits.problems());
     boolean serves = !fleet.isRouterOnly() || reachesMostLeaders(problems);
     boolean isAtRisk = verdict.state() == State.HEALTHY && scrub.hasFaults();

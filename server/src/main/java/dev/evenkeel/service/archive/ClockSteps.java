@@ -172,6 +172,17 @@ final class ClockSteps {
     }
   }
 
+  /// Returns the gap that the clock is in now, or null.
+  @Nullable Gap current() {
+    lock.lock();
+    try {
+      long now = clock.wallMicros();
+      return Gap.merged(known).stream().filter(gap -> gap.contains(now)).findFirst().orElse(null);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Whether a watermark may rely on the clock, because every step is recorded in the archive.
   boolean isSettled() {
     return suspect == null && unrecorded() == null;

@@ -152,9 +152,13 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     return (clock.monotonicNanos() - caughtUpAt) / 1e9;
   }
 
-  /// Describes why uploads keep failing, or returns an empty string.
+  /// Describes why uploads keep failing or cannot be restored by time, or returns an empty string.
   public String problem() {
-    return problem;
+    @Nullable Gap gap = steps.current();
+    return problem.isEmpty() && gap != null
+        ? gap.describe()
+            + "; backups and the latest state can. To end that sooner, restore the region into a new cluster"
+        : problem;
   }
 
   /// Returns the latest request for snapshots that this process has fulfilled.

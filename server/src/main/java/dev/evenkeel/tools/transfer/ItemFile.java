@@ -74,7 +74,7 @@ final class ItemFile {
             + line
             + ": invalid "
             + encoding
-            + "; save the file as UTF-8, or pass --encoding with a name such as windows-1252 or UTF-16");
+            + "; save the file as UTF-8, or pass --encoding with its encoding, such as windows-1252 (Western Europe, Americas), windows-1250 (Central Europe) or UTF-16");
   }
 
   /// Whether the content starts like a gzip file.

@@ -46,10 +46,13 @@ public final class ClockCommand {
     private boolean json;
 
     private final String operation;
+    private final String trusted;
 
-    Subcommand(CommandContext context, String operation) {
+    /// @param trusted the text for a clock that is trusted, with `%s` for its time
+    Subcommand(CommandContext context, String operation, String trusted) {
       super(context);
       this.operation = operation;
+      this.trusted = trusted;
     }
 
     @Override
@@ -59,7 +62,7 @@ public final class ClockCommand {
       if (json) {
         print(JsonText.text(response.json()));
       } else if (clock.lagSeconds() == 0) {
-        print("Data expires by the cluster's clock, which shows " + clock.wallTime() + ".");
+        print(trusted.formatted(clock.wallTime()));
       } else {
         print("Data expires by the trusted time, which is " + clock.trustedTime() + ".");
         print(lag(clock) + ".");
@@ -71,7 +74,7 @@ public final class ClockCommand {
   @Command(name = "status", description = "Show whether deletions are late, and until when.")
   private static final class Status extends Subcommand {
     Status(CommandContext context) {
-      super(context, "DescribeClock");
+      super(context, "DescribeClock", "Data expires by the cluster's clock, which shows %s.");
     }
   }
 
@@ -84,7 +87,10 @@ public final class ClockCommand {
       })
   private static final class Accept extends Subcommand {
     Accept(CommandContext context) {
-      super(context, "AcceptClock");
+      super(
+          context,
+          "AcceptClock",
+          "Accepted the cluster's clock. Data that has expired by %s is now deleted.");
     }
   }
 }

@@ -194,9 +194,7 @@ final class StatusScreen {
   /// A short lag is normal after a restart, and harmless.
   private void clock() {
     @Nullable ClockReport clock = status.clock();
-    if (clock != null && clock.jumped()) {
-      warn("its clock has jumped", ClockCommand.lag(clock));
-    } else if (clock != null && clock.lagSeconds() > LAG_SHOWN.toSeconds()) {
+    if (clock != null && clock.lagSeconds() > LAG_SHOWN.toSeconds()) {
       lines.add("  " + ClockCommand.lag(clock));
     }
   }

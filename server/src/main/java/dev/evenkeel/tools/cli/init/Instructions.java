@@ -34,6 +34,10 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
       print("");
     }
     print("The first access key is in " + path(ClusterDirectory.CLIENT) + ".");
+    if (SharedSecrets.hasKeyFile(inventory)) {
+      print(
+          "All writes are archived. For backups that you keep longer, run 'evenkeel backup schedule'.");
+    }
     print("Prometheus can scrape the cluster with " + path(PrometheusFiles.CONFIGURATION) + ".");
     if (SharedSecrets.hasKeyFile(inventory)) {
       print(

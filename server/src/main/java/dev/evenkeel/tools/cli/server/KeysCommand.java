@@ -212,7 +212,7 @@ public final class KeysCommand {
       print("removed " + id);
       if (keys.isEmpty()) {
         print(
-            "No access keys remain. Without --allow-anonymous, the server rejects every request until you run 'evenkeel keys add'.");
+            "No access keys remain. Without --allow-anonymous, the server rejects every request until you run 'evenkeel keys add' for this data directory.");
       }
     }
   }

@@ -74,9 +74,9 @@ class StatusCommandTest {
   @CsvSource({
     "3600,false,scrub",
     "50400,false,are 14 hours late",
-    "600,true,its clock has jumped",
+    "7200,true,because the clock jumped",
   })
-  void aLongLagOfDeletionsOrAJumpIsShown(long lag, boolean jumped, String text) throws Exception {
+  void aLongLagOfDeletionsIsShown(long lag, boolean jumped, String text) throws Exception {
     String clock =
         ",'clock':{'wallTime':'2026-01-01T14:00:00Z','trustedTime':'2026-01-01T00:00:00Z','lagSeconds':%d,'lagEndsInSeconds':7200,'jumped':%s}"
             .formatted(lag, jumped);
