@@ -17,6 +17,8 @@ class AllFeaturesBugsTest extends MutantSuite {
   @Override
   protected List<Mutant> mutants() {
     Check.Seedable wrongClocks = plan(Procedure.PRUNE_UNDER_WRONG_CLOCKS);
+    // Depending on the timing, a single read or a query notices it first.
+    String missingItem = "orders of west [";
     return List.of(
         mutant("applies a transaction in only one of its groups")
             .patch(
@@ -95,19 +97,19 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("trusts the wall clock")
             .patch(
                 "platform/deletion/TrustedTime.java", "state == null || isDisabled ||", "true ||")
-            .caughtBy(wrongClocks.seed(2), broken(Guarantee.DURABLE)),
+            .caughtBy(wrongClocks.seed(2), missingItem),
         mutant("trusts the wall clock at a start")
             .patch(
                 "replication/storagenode/TrustedTimeFile.java",
                 "stored != null || newestCommitMicros > 0",
                 "false")
-            .caughtBy(wrongClocks.seed(2), broken(Guarantee.READS)),
+            .caughtBy(wrongClocks.seed(2), missingItem),
         mutant("TTL trusts the wall clock")
             .patch(
                 "service/expiry/ExpirySweeper.java",
                 "isFresh ? time.wallMicros() : time.micros()",
                 "time.wallMicros()")
-            .caughtBy(wrongClocks.seed(2), broken(Guarantee.DURABLE)),
+            .caughtBy(wrongClocks.seed(2), missingItem),
         mutant("stream retention trusts the wall clock")
             .patch(
                 "replication/storagenode/StreamRetention.java",
