@@ -267,7 +267,7 @@ final class AccessRules {
     return CommandException.failure(
         "without access keys, anyone could use a node that listens on "
             + settings.bind()
-            + "; add a key first (evenkeel keys add with this --data-dir, or --initial-key-id) or listen on 127.0.0.1"
+            + "; add a key first ('evenkeel keys add' with this --data-dir, or --initial-key-id) or listen on 127.0.0.1"
             + (settings.member() == null ? "; for local tests, pass --allow-anonymous" : ""));
   }
 }

@@ -62,7 +62,7 @@ public final class ClockCommand {
       if (json) {
         print(JsonText.text(response.json()));
       } else if (clock.lagSeconds() == 0) {
-        print(trusted.formatted(clock.wallTime()));
+        print(trusted.replace("%s", clock.wallTime()));
       } else {
         print("Data expires by the trusted time, which is " + clock.trustedTime() + ".");
         print(lag(clock) + ".");
