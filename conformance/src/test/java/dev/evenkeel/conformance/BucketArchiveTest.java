@@ -34,6 +34,8 @@ class BucketArchiveTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void restoresDeletedTableFromBucket() throws Exception {
     try (BucketServer buckets = BucketServer.start(directory)) {
       buckets.createBucket("backups");

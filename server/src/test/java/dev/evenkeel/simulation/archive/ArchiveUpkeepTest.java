@@ -41,6 +41,8 @@ class ArchiveUpkeepTest {
   /// Each write ends up in a log object of its own, and all together are far too small for a
   /// snapshot.
   @Test
+  @Tag("slow")
+  @Tag("long")
   void logObjectsOfAQuietTableStayBounded() {
     ObservedObjects archive = new ObservedObjects();
     ArchiveOptions.Timing timing = ZonedRegion.ARCHIVED.timing();

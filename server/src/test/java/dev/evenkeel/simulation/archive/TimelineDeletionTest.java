@@ -133,6 +133,8 @@ class TimelineDeletionTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, HOUR_MICROS, -HOUR_MICROS})
+  @Tag("slow")
+  @Tag("long")
   void aTimelineThatIsStillWrittenStaysWhateverTheClocksShow(long clockError) {
     assertThat(delete(lost, timeline, "").body()).contains("current timeline");
     Calls other = start(2, clockError);
