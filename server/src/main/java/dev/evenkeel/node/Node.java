@@ -27,14 +27,29 @@ import dev.evenkeel.frontend.http.NodeState;
 import dev.evenkeel.frontend.http.Starting;
 import dev.evenkeel.frontend.http.TrustedProxies;
 import dev.evenkeel.frontend.iam.Iam;
+import dev.evenkeel.node.access.AccessRules;
+import dev.evenkeel.node.access.KeyTasks;
 import dev.evenkeel.node.diagnostics.Diagnostics;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.DirectoryStart;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.directory.ReceiverFile;
+import dev.evenkeel.node.endpoint.FileDescriptorLimit;
+import dev.evenkeel.node.endpoint.PeerGate;
+import dev.evenkeel.node.endpoint.ServingState;
 import dev.evenkeel.node.topology.MultiProcessTopology;
 import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.node.wiring.AccessWiring;
+import dev.evenkeel.node.wiring.ArchiveWiring;
+import dev.evenkeel.node.wiring.Buckets;
+import dev.evenkeel.node.wiring.Database;
+import dev.evenkeel.node.wiring.GlobalWiring;
+import dev.evenkeel.node.wiring.LiveOptions;
+import dev.evenkeel.node.wiring.LiveSettings;
+import dev.evenkeel.node.wiring.MonitoringWiring;
+import dev.evenkeel.node.wiring.NodeEncryption;
+import dev.evenkeel.node.wiring.TriggerWiring;
 import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -56,6 +71,9 @@ import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.send.SendOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
+import dev.evenkeel.testserver.InitDirectory;
+import dev.evenkeel.testserver.LocalRegions;
+import dev.evenkeel.testserver.ResettableServer;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.client.HttpPeerTransport;
 import java.io.IOException;
@@ -75,7 +93,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A running node. Opens its components from the bottom up.
-final class Node implements Launcher.Running {
+final class Node implements LocalRegions.Node {
   private static final System.Logger LOGGER = System.getLogger(Node.class.getName());
 
   private static final String STOPPED_EARLY = "the node was stopped during startup";
@@ -461,7 +479,15 @@ final class Node implements Launcher.Running {
     if (resettable != null) {
       ResettableServer.Guarded guarded = resettable.guard(started);
       backend = guarded.backend();
-      endpoint = resettable.serve(httpOptions(bind), guarded, directory);
+      endpoint =
+          resettable.serve(
+              httpOptions(bind),
+              guarded,
+              () -> {
+                if (directory != null) {
+                  DataDirectory.clearAtNextOpening(directory);
+                }
+              });
       return;
     }
     backend = started;
@@ -611,19 +637,23 @@ final class Node implements Launcher.Running {
     return neighbours == null ? directory : directory.resolve("../..").normalize();
   }
 
-  GlobalTables globalTables() {
+  @Override
+  public GlobalTables globalTables() {
     return Objects.requireNonNull(globalTables);
   }
 
-  Iam iam() {
+  @Override
+  public Iam iam() {
     return Objects.requireNonNull(identities);
   }
 
-  Backend backend() {
+  @Override
+  public Backend backend() {
     return Objects.requireNonNull(backend);
   }
 
-  CompletableFuture<Optional<String>> stopped() {
+  @Override
+  public CompletableFuture<Optional<String>> stopped() {
     return stopped;
   }
 

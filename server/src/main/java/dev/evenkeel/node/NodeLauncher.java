@@ -9,6 +9,10 @@ import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.dump.Dump;
+import dev.evenkeel.node.offline.NodeRecovery;
+import dev.evenkeel.node.offline.Unblocking;
+import dev.evenkeel.node.wiring.ArchiveWiring;
+import dev.evenkeel.node.wiring.NodeEncryption;
 import dev.evenkeel.platform.encryption.AesGcm;
 import dev.evenkeel.platform.encryption.KeyCensus;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -17,6 +21,8 @@ import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.JsonLines;
 import dev.evenkeel.platform.telemetry.Logs;
 import dev.evenkeel.platform.telemetry.RecentLogs;
+import dev.evenkeel.testserver.LocalRegions;
+import dev.evenkeel.testserver.ResettableServer;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.server.Survivor;
 import io.netty.util.internal.logging.InternalLoggerFactory;
@@ -67,9 +73,24 @@ public final class NodeLauncher implements Launcher {
       @Nullable ResettableServer resettable,
       Consumer<Runnable> stoppable)
       throws CommandException {
-    return settings.regions().isEmpty()
-        ? RestartingNode.open(settings, address, resettable, stoppable)
-        : LocalRegions.open(settings, address, resettable, stoppable);
+    if (settings.regions().isEmpty()) {
+      return RestartingNode.open(settings, address, resettable, stoppable);
+    }
+    Path root =
+        settings.inMemory()
+            ? settings.dataDirectory().toAbsolutePath()
+            : DataDirectory.requireForRegions(settings.dataDirectory());
+    return LocalRegions.open(
+        settings,
+        root.resolve(DataDirectory.KEYS),
+        (region, neighbours, stop) ->
+            Node.open(
+                settings.ofRegion(region, root.resolve(DataDirectory.REGIONS).resolve(region)),
+                address,
+                neighbours,
+                resettable,
+                stop),
+        stoppable);
   }
 
   @Override
@@ -140,7 +161,7 @@ public final class NodeLauncher implements Launcher {
           "no archive found; pass --archive, or a node's settings with --config");
     }
     return new KeyCensus(
-        archive, lifecycle.add(RealEnvironment.inMemory(0, NodeLauncher::report)).tasks());
+        archive, lifecycle.add(RealEnvironment.inMemory(0, NodeRecovery::report)).tasks());
   }
 
   private void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {
@@ -167,11 +188,6 @@ public final class NodeLauncher implements Launcher {
   public List<String> unblock(Settings settings, Set<Integer> stopped, boolean isConfirmed)
       throws IOException, CommandException {
     return Unblocking.run(settings, stopped, isConfirmed);
-  }
-
-  static void report(Throwable bug) {
-    System.getLogger(NodeLauncher.class.getName())
-        .log(System.Logger.Level.ERROR, "this is a bug", bug);
   }
 
   private static InetAddress resolve(String bind) throws CommandException {

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;

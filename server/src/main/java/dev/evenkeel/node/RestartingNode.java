@@ -3,6 +3,8 @@ package dev.evenkeel.node;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.runtime.StopAction;
+import dev.evenkeel.testserver.ResettableServer;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

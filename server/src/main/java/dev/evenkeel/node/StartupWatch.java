@@ -6,6 +6,7 @@ import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.node.wiring.MonitoringWiring;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.tools.push.OtlpExporter;

@@ -1,21 +1,21 @@
-/// The composition root: turns settings into a wired, running node.
+/// Where a process starts: turns settings into a running node.
 ///
 /// ```
-/// Main ─▶ RootCommand ─▶ NodeLauncher ─▶ DataDirectory   checks marker, lock and format
-///                                     └▶ Node            opens the components bottom up:
-///                                          environment ─▶ store ─▶ log ─▶ replicas ─▶ catalogue
-///                                          ─▶ operations ─▶ HTTP endpoint
+/// Main ─▶ RootCommand ─▶ NodeLauncher ─▶ Node ─┬▶ directory   checks marker, lock and format
+///                                              ├▶ access      requires keys and TLS
+///                                              ├▶ topology    opens the storage nodes
+///                                              ├▶ wiring      assembles every feature
+///                                              └▶ endpoint    serves health, console and peers
 /// ```
 ///
-/// [Node] opens each component after its dependencies and closes them in reverse order. It is the
-/// only code that knows every component; components never look each other up. Before closing, it
-/// transfers leadership away. A stop request during startup interrupts the startup and closes
-/// whatever is open. If a component fails to open, the earlier ones are closed and the operator
-/// gets a one-line reason.
+/// [Node] opens each component after its dependencies and closes them in reverse order. Components
+/// never look each other up. Before closing, it transfers leadership away. A stop request during
+/// startup interrupts the startup and closes whatever is open. If a component fails to open, the
+/// earlier ones are closed and the operator gets a one-line reason.
 ///
-/// **Network exposure.** A node without access keys accepts any credentials, so it listens on
-/// loopback only. A cluster member that binds beyond loopback opens its endpoint only after it has
-/// a key, from its directory or from its peers.
+/// `offline` and `dump` work on the directories of stopped nodes, and `diagnostics` collects
+/// support bundles. For tests and development, [NodeLauncher] wraps the nodes in the layer
+/// `testserver`.
 @NullMarked
 package dev.evenkeel.node;
 

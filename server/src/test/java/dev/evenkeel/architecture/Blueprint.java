@@ -24,6 +24,7 @@ final class Blueprint {
   static final Set<String> OUTSIDE =
       Set.of(
           "node",
+          "testserver",
           "tools",
           "config",
           "frontend.http",
@@ -235,10 +236,22 @@ final class Blueprint {
         "tools.cli.support",
         "tools.bench");
 
+    allow(
+        "testserver",
+        "tools.cli.server",
+        "control.testing",
+        "frontend.http",
+        "frontend.iam",
+        "service.globaltable");
+
     allow("node.directory", "control.startup", "service.scrub", "platform.runtime", "config");
     allow("node.diagnostics", "frontend.http", "platform.runtime", "config");
     allow("node.dump", "node.directory", "frontend.format");
     allow("node.topology", "node.directory", "frontend.auth");
+    allow("node.wiring", ARROWS.keySet().toArray(String[]::new));
+    allow("node.access", "node.wiring");
+    allow("node.endpoint", "node.wiring");
+    allow("node.offline", "node.wiring");
     ARROWS.put("node", Set.copyOf(ARROWS.keySet()));
 
     LIBRARIES.put("io.netty", Set.of("frontend.http", "tools.bench", "node", "platform.runtime"));

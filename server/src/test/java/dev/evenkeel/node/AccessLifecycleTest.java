@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.environment.PeerTransport;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.platform.telemetry.CapturedWarnings;

@@ -7,6 +7,7 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.MeteredDispatcher;
 import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;

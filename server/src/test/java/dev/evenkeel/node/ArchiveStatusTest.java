@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;

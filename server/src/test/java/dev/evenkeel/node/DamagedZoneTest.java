@@ -9,6 +9,7 @@ import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.node.wiring.ArchiveWiring;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageNode;

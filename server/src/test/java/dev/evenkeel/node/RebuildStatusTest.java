@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;

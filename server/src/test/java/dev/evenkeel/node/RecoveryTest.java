@@ -7,6 +7,7 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;

@@ -14,6 +14,7 @@ import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.topology.EmbeddedNode;
 import dev.evenkeel.node.topology.StoreReopener;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageNode;

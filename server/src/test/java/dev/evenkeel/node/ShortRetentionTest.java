@@ -11,6 +11,7 @@ import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.node.wiring.ArchiveWiring;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.kit.NewTable;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;

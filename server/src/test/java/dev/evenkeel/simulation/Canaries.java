@@ -2,7 +2,7 @@ package dev.evenkeel.simulation;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundTask;

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;

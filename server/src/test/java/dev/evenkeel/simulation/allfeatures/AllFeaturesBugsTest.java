@@ -29,7 +29,7 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a process serves before it has read the stored settings")
             .patch("cluster/catalogue/SettingStore.java", "    refresh();\n", "")
             .patch(
-                "node/SettingsWiring.java",
+                "node/wiring/SettingsWiring.java",
                 "runner.start(state.settings().task());",
                 "environment.tasks().after(java.time.Duration.ofSeconds(1), () -> runner.start(state.settings().task()));")
             .caughtBy(plan(Procedure.CHANGE_SETTINGS).seed(1), broken(Guarantee.DURABLE)),

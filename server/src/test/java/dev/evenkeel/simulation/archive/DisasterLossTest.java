@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.data.model.Feature;
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.simulation.Silence;

@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import java.util.List;

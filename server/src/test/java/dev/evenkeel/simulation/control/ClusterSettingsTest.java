@@ -9,7 +9,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.encryption.TestKeys;

@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;

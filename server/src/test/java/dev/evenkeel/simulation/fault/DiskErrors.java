@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.simulation.DiskFaults.Operation;
 import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.SimulatedNode;

@@ -1,7 +1,7 @@
 package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.engine.storage.MemoryItemStore.Writes;
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;

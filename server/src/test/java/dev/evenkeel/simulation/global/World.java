@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.global;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.node.Database;
-import dev.evenkeel.node.GlobalWiring;
+import dev.evenkeel.node.wiring.Database;
+import dev.evenkeel.node.wiring.GlobalWiring;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.PeerTransport;
 import dev.evenkeel.platform.environment.Tasks;

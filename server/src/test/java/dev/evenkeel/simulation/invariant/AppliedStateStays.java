@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.Region;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.simulation.Region;
 
 /// Checks that the numbers of log segments, files and in-flight requests stay bounded.

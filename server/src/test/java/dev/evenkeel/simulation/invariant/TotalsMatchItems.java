@@ -12,7 +12,7 @@ import dev.evenkeel.data.expression.Function;
 import dev.evenkeel.data.expression.Operand;
 import dev.evenkeel.data.expression.Path;
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;

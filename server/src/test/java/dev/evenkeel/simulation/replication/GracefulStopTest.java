@@ -5,7 +5,7 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;

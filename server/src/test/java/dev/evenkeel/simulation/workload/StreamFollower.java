@@ -1,7 +1,7 @@
 package dev.evenkeel.simulation.workload;
 
 import dev.evenkeel.data.model.TableStreams;
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.SimulatedNode;
 import java.util.ArrayList;

@@ -1,0 +1,97 @@
+package dev.evenkeel.node.wiring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.config.FunctionSettings;
+import dev.evenkeel.config.ServiceSettings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.trigger.TriggerOptions;
+import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.platform.environment.FunctionTransport;
+import dev.evenkeel.platform.environment.ServiceTransport;
+import dev.evenkeel.platform.runtime.CredentialSource;
+import dev.evenkeel.platform.runtime.Proxies;
+import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.tools.client.HttpFunctions;
+import dev.evenkeel.tools.client.HttpService;
+import dev.evenkeel.tools.client.Profile;
+import dev.evenkeel.tools.client.Signer;
+import dev.evenkeel.tools.client.Trust;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Connects triggers to a node's settings and files.
+public final class TriggerWiring {
+  private static final Pattern AWS_HOST =
+      Pattern.compile(".+\\.([a-z-]+-\\d+)\\.(?:vpce\\.)?(?:amazonaws\\.com(?:\\.cn)?|api\\.aws)");
+
+  private TriggerWiring() {}
+
+  /// @param directory null if the process stores nothing
+  /// @param lifecycle takes ownership of the connections to the functions
+  public static TriggerOptions options(
+      Settings settings, @Nullable DataDirectory directory, Lifecycle lifecycle)
+      throws IOException {
+    FunctionSettings functions = settings.functions();
+    FunctionTransport transport =
+        functions.urls().isEmpty()
+            ? FunctionTransport.NONE
+            : lifecycle.add(
+                new HttpFunctions(
+                    functions.urls(),
+                    functions.timeout(),
+                    Trust.withPublic(System.getenv()),
+                    new Proxies(System.getenv())));
+    // A copy of a whole disk keeps the directory's fingerprint, but needs an archive of its own.
+    String archive = settings.isArchiveConfigured() ? settings.archive().toString() : "";
+    String place = (directory == null ? "" : directory.fingerprint()) + " " + archive;
+    return new TriggerOptions(
+        transport,
+        functions.timeout(),
+        functions.concurrency(),
+        UUID.nameUUIDFromBytes(place.getBytes(UTF_8)).toString(),
+        service(Signer.Service.KINESIS, functions.kinesis(), lifecycle),
+        service(Signer.Service.SQS, functions.queues(), lifecycle));
+  }
+
+  private static ServiceTransport service(
+      Signer.Service service, ServiceSettings settings, Lifecycle lifecycle) throws IOException {
+    @Nullable URI endpoint = settings.endpoint();
+    if (endpoint == null || settings.names().isEmpty()) {
+      return ServiceTransport.NONE;
+    }
+    Map<String, String> variables = System.getenv();
+    // Only AWS accepts the roles of an instance or a container, so only then are they looked up.
+    Matcher aws = AWS_HOST.matcher(endpoint.getHost());
+    boolean isAws = aws.matches();
+    List<Path> authorities =
+        Stream.ofNullable(variables.get("AWS_CA_BUNDLE"))
+            .filter(file -> !file.isEmpty())
+            .map(Path::of)
+            .toList();
+    CredentialSource source =
+        lifecycle.add(
+            new CredentialSource(
+                variables,
+                name -> Profile.settings(variables, name),
+                settings.profile(),
+                new CredentialSource.Server(
+                    endpoint, isAws ? aws.group(1) : "us-east-1", isAws, authorities)));
+    return lifecycle.add(
+        new HttpService(
+            service,
+            settings.names(),
+            endpoint,
+            source,
+            Trust.withPublic(variables),
+            new Proxies(variables)));
+  }
+}
