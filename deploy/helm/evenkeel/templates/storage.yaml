@@ -71,16 +71,6 @@ spec:
 {{- fail "not all storage pods are ready, so restarting one could make data unavailable; wait, or pass --set storage.updateStrategy=OnDelete and delete only the broken pods" }}
 {{- end }}
 {{- end }}
-{{- /* The pods of chart 0.3.0 become unready together, and Kubernetes may then delete all of them. */}}
-{{- if and $live (eq .Values.storage.updateStrategy "RollingUpdate") }}
-{{- range until (int $live.spec.replicas) }}
-{{- range dig "spec" "containers" list (lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name .)) }}
-{{- if eq (dig "readinessProbe" "httpGet" "path" "" .) "/health/redundant" }}
-{{- fail "a rolling update could stop all pods of the previous chart at once; pass --set storage.updateStrategy=OnDelete, and see 'Upgrade' in docs/operate/kubernetes.md" }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {{- include "evenkeel.metadata" (list . "" "storage") | nindent 2 }}

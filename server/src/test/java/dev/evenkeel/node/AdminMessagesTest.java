@@ -26,10 +26,10 @@ class AdminMessagesTest extends NodeCommands {
 
   @ParameterizedTest
   @ValueSource(strings = {"DescribeSafeToStop", "DescribeUpgrade", "DrainNode"})
-  void messageEqualsSentence(String operation) throws Exception {
+  void responseHasAMessage(String operation) throws Exception {
     Target target = new Target(URI.create(endpoint()), "local", null);
     ClusterClient cluster = ClusterClient.of(new DynamoClient(target, Duration.ofSeconds(10)));
     Fields response = cluster.read(operation, "Node", 1, "DryRun", true);
-    assertThat(response.text("message")).isNotEmpty().isEqualTo(response.text("sentence"));
+    assertThat(response.text("message")).isNotEmpty();
   }
 }

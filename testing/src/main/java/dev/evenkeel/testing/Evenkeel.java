@@ -35,12 +35,7 @@ public record Evenkeel(URI endpoint, String accessKey, String region) {
   /// Adds a fault, which lasts until it ends, is cleared or the server is reset.
   ///
   /// @throws IllegalStateException if the fault is invalid
-  public void fault(Fault fault) {
-    inject(fault);
-  }
-
-  /// Like [#fault], and returns a handle that counts the fault's strikes.
-  public Injected inject(Fault fault) {
+  public Injected fault(Fault fault) {
     return new Injected(admin(), (long) admin().call("fault-add", fault.toJson()).number("id"));
   }
 

@@ -318,24 +318,6 @@ class ChartTest {
   }
 
   @Test
-  void rejectsARollingUpdateOfPodsThatBecomeUnreadyTogether() throws Exception {
-    helm("install old --namespace default", OWN_SECRETS).orFail();
-    api.apply(
-        """
-        apiVersion: v1
-        kind: Pod
-        metadata: {name: old-evenkeel-1, namespace: default}
-        spec:
-          serviceAccountName: old-evenkeel
-          containers: [{name: evenkeel, image: old, readinessProbe: {httpGet: {path: /health/redundant, port: 8000}}}]
-        """);
-
-    String upgrade = "upgrade old --namespace default";
-    assertThat(helm(upgrade, OWN_SECRETS).errors()).contains("could stop all pods");
-    helm(upgrade, "storage.updateStrategy=OnDelete," + OWN_SECRETS).orFail();
-  }
-
-  @Test
   void argoCdRestartsStoragePodsOnlyInAHealthyCluster() throws Exception {
     String render = "template --api-versions argoproj.io/v1alpha1/Application argo";
     assertThat(helm("template plain", OWN_SECRETS).orFail().output()).doesNotContain("PreSync");

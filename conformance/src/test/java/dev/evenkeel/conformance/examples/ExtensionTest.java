@@ -121,7 +121,7 @@ class ExtensionTest {
       client.putItem(put -> put.tableName("places").item(key));
       server.save();
       server.reset();
-      Evenkeel.Injected fault = server.inject(Fault.of("error").count(1).keep());
+      Evenkeel.Injected fault = server.fault(Fault.of("error").count(1).keep());
       server.reset();
       assertThat(client.scan(scan -> scan.tableName("places")).items()).containsExactly(key);
       assertThat(fault.strikes()).isEqualTo(1);

@@ -190,14 +190,12 @@ public final class RegionStatus {
   }
 
   private StatusReport.Unreachable unreachable(UnreachablePeer peer) {
-    String message = JsonOut.singleLine(peer.cause().message());
     return new StatusReport.Unreachable(
         peer.node(),
         zones.zones().getOrDefault(peer.node(), ""),
         peer.since().toString(),
         peer.cause().kind().toString(),
-        message,
-        message);
+        JsonOut.singleLine(peer.cause().message()));
   }
 
   private static StatusReport.Repair repair(StorageNode node, long group) {

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param nodes the storage nodes in this process; omitted from the console's summary
 /// @param fleet all nodes of the region; like `jobs`, it may be a few seconds old
 /// @param indexes the global indexes that follow a locally led partition
-/// @param disaster missing before release 0.6.0, like `backups`
-/// @param settings missing before release 0.6.0, and from the console's summary
+/// @param settings omitted from the console's summary
 /// @param clock missing before release 0.7.0
 /// @param tolerates the largest failure that the cluster's layout survives: `zone`, `node` or
 ///   `nothing`
@@ -23,8 +22,8 @@ public record StatusReport(
     List<NodeList.Node> fleet,
     List<JobList.Job> jobs,
     List<Index> indexes,
-    @Nullable Disaster disaster,
-    @Nullable Backups backups,
+    Disaster disaster,
+    Backups backups,
     Archive archive,
     Encryption encryption,
     @Nullable Settings settings,
@@ -59,9 +58,7 @@ public record StatusReport(
       List<Repair> repairs,
       List<Rebuild> restores) {}
 
-  /// @param sentence the earlier name of `message`
-  public record Unreachable(
-      int node, String zone, String since, String why, String sentence, String message) {}
+  public record Unreachable(int node, String zone, String since, String why, String message) {}
 
   /// The groups that would become unavailable without a zone.
   public record AtRisk(String zone, List<Long> groups) {}

@@ -81,7 +81,7 @@ public final class Rollout {
             cluster.admin("DescribeSafeToStop", "Node", member.node());
         return Responses.isTrue(response.get("safe"))
             ? Optional.empty()
-            : Optional.of(Responses.text(response.get("sentence")));
+            : Optional.of(Responses.text(response.get("message")));
       } catch (ClientException e) {
         return Optional.of("cannot check whether " + member + " is safe to stop: " + e.reason());
       }
@@ -372,11 +372,10 @@ public final class Rollout {
           context.cluster.read("ReserveStop", "Node", member.node(), "Seconds", seconds);
       return response.bool("safe") ? Optional.empty() : Optional.of(response.text("message"));
     } catch (ClientException e) {
-      if (e.isServerFailure() && progress.phase() != Phase.ROLLING_BACK) {
+      if (progress.phase() != Phase.ROLLING_BACK) {
         return Optional.of("cannot check whether " + member + " is safe to stop: " + e.reason());
       }
-      // A policy from release 0.3.0 may not allow the operation, and a rollback must not depend on
-      // the new version.
+      // The new version may have broken the operation, and a rollback must not depend on it.
       Optional<String> reason = context.reasonUnsafeToStop(member);
       if (reason.isEmpty()) {
         log(

@@ -159,9 +159,7 @@ public record SavedRollout(
             Duration.ofSeconds(saved.number("bakeSeconds")),
             Duration.ofSeconds(saved.number("timeoutSeconds")),
             saved.number("slowdownPercent") / 100.0,
-
-            // Release 0.3.0 could ignore nothing.
-            saved.has("ignored") ? saved.texts("ignored") : List.of()),
+            saved.texts("ignored")),
         stages);
   }
 
@@ -198,11 +196,7 @@ public record SavedRollout(
             .findFirst()
             .orElse(null),
         reference,
-
-        // Release 0.3.0 saved no baseline.
-        saved.has("baseline")
-            ? traffic(saved.object("baseline"))
-            : new Traffic(new Outcomes(new TreeMap<>()), 0, 0));
+        traffic(saved.object("baseline")));
   }
 
   private static Traffic traffic(Fields saved) throws ClientException {

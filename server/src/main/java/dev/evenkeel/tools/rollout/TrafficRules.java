@@ -46,11 +46,9 @@ record TrafficRules(Traffic baseline, List<String> ignored) {
       String operation, String error, Outcomes upgraded, Outcomes old) {
     Sample now = upgraded.sample(operation, error);
     Sample others = old.sample(operation, error);
-    // A rollout that release 0.3.0 has begun has no baseline.
-    boolean hasBaseline = !baseline.equals(Traffic.NONE);
-    Sample before = hasBaseline ? baseline.outcomes().sample(operation, error) : others;
+    Sample before = baseline.outcomes().sample(operation, error);
     if (now.failures() < ERRORS_MIN
-        || !isWorse(hasBaseline ? now.plus(others) : now, before)
+        || !isWorse(now.plus(others), before)
         || (others.requests() >= REQUESTS_MIN && !isWorse(now, others))) {
       return Optional.empty();
     }

@@ -164,13 +164,12 @@ public final class Project {
     TableDefinition table = TableDefinition.of(request, all::add);
     @Nullable Table other = tables.putIfAbsent(table.name(), new Table(file, table, aliases));
     if (other != null) {
-      String problem = "table " + table.name() + " is also defined in " + other.file;
-      // Release 0.4.0 ignored templates, so its users keep a request beside theirs.
-      if (!templates.containsKey(file) || templates.containsKey(other.file)) {
-        throw new SyntaxException(problem + "; pass only one of these files");
-      }
-      warn(file, problem + ", which is used");
-      return table.name();
+      throw new SyntaxException(
+          "table "
+              + table.name()
+              + " is also defined in "
+              + other.file
+              + "; pass only one of these files");
     }
     reportLeftOut(file, "table " + table.name(), all);
     return table.name();

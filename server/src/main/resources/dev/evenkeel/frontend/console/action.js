@@ -32,7 +32,7 @@ const NOTICE_MILLIS = 6000;
  * @returns {Pick<Plan, 'dryRun' | 'perform'>}
  */
 export const fleetOperation = (operation, body) => ({
-  dryRun: async (values, signal) => (await admin(operation, { ...body(values), DryRun: true }, signal)).sentence,
+  dryRun: async (values, signal) => (await admin(operation, { ...body(values), DryRun: true }, signal)).message,
   perform: (values) => admin(operation, body(values)),
 });
 

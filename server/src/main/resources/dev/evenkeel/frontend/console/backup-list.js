@@ -107,7 +107,7 @@ export function AllBackups({ query, onTables, status }) {
   return html`<h1>Backups</h1>
     <p class="muted">Backups remain after their table is deleted. Deleting a table with point-in-time recovery also creates a final backup.</p>
     <${Schedules} />
-    ${status.result?.backups?.scheduled > 0 && html`<${LastBackups} status=${status} />`}
+    ${status.result?.backups.scheduled > 0 && html`<${LastBackups} status=${status} />`}
     <input type="search" class="finder" placeholder="Find by table or backup name" aria-label="Find by table or backup name"
       value=${wanted} onInput=${find} />
     ${whenKnown(backups, (all) => html`<${BackupList} backups=${all.filter(matches)} action=${action}

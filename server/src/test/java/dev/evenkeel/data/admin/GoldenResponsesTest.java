@@ -37,15 +37,21 @@ public class GoldenResponsesTest {
     assertThat(JsonText.parse(JsonOut.of(response).toText())).isEqualTo(json);
   }
 
-  /// Returns the status of a healthy single node of release 0.5.0, with some members replaced.
+  /// The members of the status of a node whose archive is up to date.
+  public static final String ARCHIVE =
+      "'archive':{'behindSeconds':0},'disaster':{'loss':'bounded','lossSeconds':0,'archiveImpaired':false}";
+
+  /// Returns the status of a healthy single node, with some members replaced.
   ///
   /// @param members JSON members, with `'` in place of `"`
-  public static String status(String members) throws IOException, SyntaxException {
+  public static String status(String... members) throws IOException, SyntaxException {
     String idle =
         samples().filter(line -> line.contains("\"archive\":{}")).findFirst().orElseThrow();
     Map<String, AttributeValue> status =
         new LinkedHashMap<>(Responses.members(JsonText.parse(idle.split(" ", 2)[1])));
-    status.putAll(Responses.members(JsonText.parse("{" + members.replace('\'', '"') + "}")));
+    for (String each : members) {
+      status.putAll(Responses.members(JsonText.parse("{" + each.replace('\'', '"') + "}")));
+    }
     return JsonText.text(AttributeValue.M.of(status)) + "\n";
   }
 }

@@ -294,10 +294,11 @@ class InitialTablesTest {
   }
 
   @Test
-  void yamlDoesNotBreakADirectoryOfAnEarlierRelease() throws Exception {
+  void rejectsATableThatARequestAndATemplateDefine() throws Exception {
     Files.copy(SAMPLES.resolve("quoted-capacity/things.json"), directory.resolve("things.json"));
     Files.copy(SAMPLES.resolve("serverless/serverless.yml"), directory.resolve("serverless.yml"));
-    assertThat(load(directory)).contains("also defined in", "ReadCapacityUnits:5");
+    assertThatThrownBy(() -> load(directory))
+        .hasMessageContainingAll("also defined in", "pass only one");
   }
 
   @Test

@@ -30,10 +30,6 @@ record DescribeSafeToStop(Fleet fleet) implements AdminOperation {
   static Response response(int node, @Nullable String reason) {
     String message =
         "node " + node + (reason == null ? " is safe to stop" : " is not safe to stop: " + reason);
-    return Response.ok(
-        JsonOut.start()
-            .bool("safe", reason == null)
-            .string("sentence", message)
-            .string("message", message));
+    return Response.ok(JsonOut.start().bool("safe", reason == null).string("message", message));
   }
 }

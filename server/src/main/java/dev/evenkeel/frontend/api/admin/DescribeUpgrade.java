@@ -35,7 +35,6 @@ record DescribeUpgrade(Upgrades upgrades) implements AdminOperation {
       }
       out.end();
     }
-    return Response.ok(
-        out.endArray().string("sentence", status.message()).string("message", status.message()));
+    return Response.ok(out.endArray().string("message", status.message()));
   }
 }

@@ -125,11 +125,8 @@ record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan
   @Override
   public Response run(Members request) {
     Fleet.Plan plan = step.apply(request);
-    JsonOut out =
-        JsonOut.start()
-            .number("job", plan.job())
-            .string("sentence", plan.message())
-            .string("message", plan.message());
+    JsonOut out = JsonOut.start().number("job", plan.job()).string("message", plan.message());
+
     return Response.ok(plan.problems().isEmpty() ? out : out.strings("problems", plan.problems()));
   }
 }

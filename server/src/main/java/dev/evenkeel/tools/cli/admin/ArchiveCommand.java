@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -76,8 +75,8 @@ public final class ArchiveCommand {
     Set<String> reported = new HashSet<>();
     BooleanSupplier isClearingOver = TIMING.timer(ALARM_CLEARING);
     return TIMING.await(() -> {
-      Map<String, AttributeValue> status = cluster.admin("DescribeArchive");
-      List<String> warnings = new ArrayList<>(warnings(status));
+      Fields status = cluster.read("DescribeArchive");
+      List<String> warnings = new ArrayList<>(status.texts("warnings"));
       // The nodes keep reporting a cleared alarm for a few seconds, and it hides their other
       // problems meanwhile.
       boolean isClearing =
@@ -89,9 +88,9 @@ public final class ArchiveCommand {
           .filter(each -> reported.add(each.replaceAll("\\d+ (second|minute|hour)s? ?", "")))
           .forEach(each -> context.err().println("evenkeel: " + each));
       context.err().flush();
-      boolean isDone = Responses.number(status.get(progress)) >= request && !isClearing;
+      boolean isDone = status.number(progress) >= request && !isClearing;
       return isDone || (isStrict && !warnings.isEmpty())
-          ? Optional.of(new Result(status, isDone, !warnings.isEmpty()))
+          ? Optional.of(new Result(status.members(), isDone, !warnings.isEmpty()))
           : Optional.empty();
     });
   }
@@ -99,15 +98,6 @@ public final class ArchiveCommand {
   /// @param status the archive's status
   /// @param isDone whether the request has been fulfilled
   private record Result(Map<String, AttributeValue> status, boolean isDone, boolean hasWarnings) {}
-
-  /// Releases before 0.6.0 report only one problem.
-  private static List<String> warnings(Map<String, AttributeValue> status) {
-    return (status.containsKey("warnings")
-            ? Responses.elements(status.get("warnings")).stream().map(Responses::text)
-            : Stream.of(Responses.text(status.get("problem"))))
-        .filter(each -> !each.isEmpty())
-        .toList();
-  }
 
   @Command(
       name = "verify",

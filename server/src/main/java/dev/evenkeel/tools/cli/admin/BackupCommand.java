@@ -46,14 +46,11 @@ public final class BackupCommand {
     return ExitCodes.OK;
   }
 
-  /// Also prints what the schedule will do, which a server before release 0.6.0 does not report.
+  /// Also prints what the schedule will do.
   private static int showChange(Fields response, ClientCommand command) throws ClientException {
     int status = show(response, command);
     long keep = response.list("schedules", each -> each.number("keepSeconds")).getFirst();
     command.print("\nEach backup expires after " + Durations.inWords(keep) + ".");
-    if (!response.has("nextRuns")) {
-      return status;
-    }
     command.print("Next runs: " + String.join(", ", response.texts("nextRuns")));
     List<List<String>> expired =
         response.list(

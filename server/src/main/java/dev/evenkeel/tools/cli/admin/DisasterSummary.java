@@ -8,35 +8,26 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Describes what a disaster would lose, and the backups of the scheduled tables. Releases before
-/// 0.6.0 report neither.
+/// Describes what a disaster would lose, and the backups of the scheduled tables.
 record DisasterSummary(StatusReport status) {
   private static final int TABLES_MAX = 5;
 
-  private StatusReport.Disaster disaster() {
-    return Objects.requireNonNullElse(
-        status.disaster(), new StatusReport.Disaster("", null, false));
-  }
-
-  private StatusReport.Backups backups() {
-    return Objects.requireNonNullElse(status.backups(), new StatusReport.Backups(0, 0, List.of()));
-  }
-
   /// Whether the cluster measures the loss, which then replaces the nodes' archive lag.
   boolean isMeasured() {
-    return disaster().loss().equals("bounded") || disaster().loss().equals("unknown");
+    return status.disaster().loss().equals("bounded") || status.disaster().loss().equals("unknown");
   }
 
   boolean isArchiveImpaired() {
-    return disaster().archiveImpaired() || status.archive().hasProblem();
+    return status.disaster().archiveImpaired() || status.archive().hasProblem();
   }
 
   /// Returns what `--strict` rejects although it is not among the cluster's problems.
   Optional<String> objection() {
-    if (disaster().loss().equals("everything") || disaster().loss().equals("unknown")) {
+    if (status.disaster().loss().equals("everything")
+        || status.disaster().loss().equals("unknown")) {
       return loss();
     }
-    return backups().tables().stream()
+    return status.backups().tables().stream()
         .filter(table -> table.ageSeconds() == null)
         .findFirst()
         .map(DisasterSummary::describe);
@@ -46,7 +37,7 @@ record DisasterSummary(StatusReport status) {
   Optional<String> caveat() {
     return objection()
         .map(_ ->
-            switch (disaster().loss()) {
+            switch (status.disaster().loss()) {
               case "everything" -> "is not protected against a disaster";
               case "unknown" -> "is not known to be fully archived yet";
               default -> "a scheduled table has no good backup";
@@ -55,10 +46,12 @@ record DisasterSummary(StatusReport status) {
 
   List<String> lines() {
     List<String> lines = new ArrayList<>(loss().stream().toList());
-    backups().tables().stream().limit(TABLES_MAX).forEach(table -> lines.add(describe(table)));
-    if (backups().tables().size() > TABLES_MAX) {
-      long more = backups().scheduled() - TABLES_MAX;
-      long missing = backups().missing() - TABLES_MAX;
+    status.backups().tables().stream()
+        .limit(TABLES_MAX)
+        .forEach(table -> lines.add(describe(table)));
+    if (status.backups().tables().size() > TABLES_MAX) {
+      long more = status.backups().scheduled() - TABLES_MAX;
+      long missing = status.backups().missing() - TABLES_MAX;
       lines.add(
           "and "
               + more
@@ -71,10 +64,10 @@ record DisasterSummary(StatusReport status) {
 
   private Optional<String> loss() {
     return Optional.ofNullable(
-        switch (disaster().loss()) {
+        switch (status.disaster().loss()) {
           case "bounded" ->
               "a disaster now would lose at most "
-                  + Durations.inWords(Objects.requireNonNull(disaster().lossSeconds()))
+                  + Durations.inWords(Objects.requireNonNull(status.disaster().lossSeconds()))
                   + " of writes";
           case "everything" -> "a disaster now would lose all data, because --archive is not set";
           case "unknown" ->

@@ -52,7 +52,7 @@ public abstract class FleetCommand extends ClientCommand {
     Map<String, AttributeValue> response =
         (timeout == null ? client : new DynamoClient(client.target(), retryTimeout(), timeout))
             .call(DynamoClient.ADMIN + operation(), request);
-    print((dryRun ? "dry run: " : "") + Responses.text(response.get("sentence")));
+    print((dryRun ? "dry run: " : "") + Responses.text(response.get("message")));
     context().out().flush();
     long job = Responses.number(response.get("job"));
     if (job > 0 && waits()) {

@@ -53,7 +53,7 @@ public final class SafeToStopCommand extends ClientCommand {
             ? cluster.read("DescribeSafeToStop", "Node", node)
             : cluster.read("ReserveStop", "Node", node, "Seconds", seconds);
     boolean cancels = reserve != null && seconds == 0;
-    String message = response.text(cancels ? "message" : "sentence");
+    String message = response.text("message");
     if (!cancels && !response.bool("safe")) {
       throw CommandException.failure(message);
     }

@@ -58,7 +58,7 @@ public final class UpgradeCommand {
           .forEach(node -> table.add(row(Responses.members(node))));
       table.lines().forEach(this::print);
       print("");
-      print(Responses.text(status.get("sentence")));
+      print(Responses.text(status.get("message")));
       return ExitCodes.OK;
     }
 

@@ -65,8 +65,7 @@ final class RemoveLostCommand extends ReplicaCommand {
       try {
         Fields result =
             callTyped(client, "RemoveLostReplicas", "TableName", each.name(), "Regions", regions);
-        // Release 0.3.0 omits the member.
-        if (result.has("incomplete") && result.bool("incomplete")) {
+        if (result.bool("incomplete")) {
           print(
               each.name()
                   + ": incomplete: no filled replica remains; the items that this region has"

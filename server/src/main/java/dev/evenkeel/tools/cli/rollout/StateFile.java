@@ -48,7 +48,8 @@ final class StateFile {
       throw CommandException.failure(
           "no rollout found: " + file + " does not exist; pass its path with --state");
     } catch (IOException | SyntaxException e) {
-      throw CommandException.failure("cannot read " + file + ": " + e.getMessage());
+      throw CommandException.failure(
+          "cannot read " + file + ": " + e.getMessage() + "; if its rollout has ended, delete it");
     }
   }
 

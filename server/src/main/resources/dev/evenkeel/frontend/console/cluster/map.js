@@ -47,7 +47,7 @@ export function ClusterMap({ status, may }) {
         </${Card}>`)}</div>
       <${Jobs} cached=${jobs} />`)}
     <${Card} title="Cluster version" actions=${mayFinalize && action('Finalize', FINALIZE)}>
-      ${whenKnown(upgrade, ({ clusterVersion, sentence }) => html`<p><strong>Version ${clusterVersion}.</strong> <${Message} text=${sentence} /></p>`)}
+      ${whenKnown(upgrade, ({ clusterVersion, message }) => html`<p><strong>Version ${clusterVersion}.</strong> <${Message} text=${message} /></p>`)}
     </${Card}>
     ${dialog}`;
 }

@@ -42,7 +42,7 @@ export function Overview({ status, may, query }) {
     <div class="title"><h1>Overview</h1><span class="space"></span>
       <${Periods} path=${['overview']} query=${query} minutes=${minutes} /></div>
     <div class="halves"><${Health} status=${status} /><${Availability} /></div>
-    ${status.result?.disaster && html`<div class="halves">
+    ${status.result && html`<div class="halves">
       <${DisasterLoss} status=${status} /><${OldestBackup} status=${status} /></div>`}
     <${Alarms} may=${may} />
     ${whenKnown(traffic, (series) => html`

@@ -74,10 +74,10 @@ function Archive({ behindSeconds, rehearsed, compared, problem, full, disaster }
   if (behindSeconds === undefined) {
     return html`<p class="muted">No reachable node reports an archive. Backups and point-in-time recovery need one.</p>`;
   }
-  const behind = disaster?.lossSeconds ?? behindSeconds;
-  const lag = disaster?.loss === 'unknown' ? 'Incomplete' : behind === 0 ? 'Up to date' : `${count(behind, 'second')} behind`;
+  const behind = disaster.lossSeconds ?? behindSeconds;
+  const lag = disaster.loss === 'unknown' ? 'Incomplete' : behind === 0 ? 'Up to date' : `${count(behind, 'second')} behind`;
   return html`
-    <p class="figure">${problem || disaster?.archiveImpaired ? full ? 'Full' : 'Impaired' : lag}</p>
+    <p class="figure">${problem || disaster.archiveImpaired ? full ? 'Full' : 'Impaired' : lag}</p>
     ${problem && html`<p class="problem"><${Message} text=${problem} /></p>`}
     <p class="muted">${rehearsed ? `Last compared with the replicas at ${moment(rehearsed)}, in ${count(compared, 'partition')}.`
       : 'No reachable node reports a comparison with the replicas.'}</p>`;

@@ -24,10 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Tests how commands read admin responses, including incomplete ones and those of other releases.
+/// Tests how commands read admin responses, including incomplete ones.
 class AdminResponsesTest {
-  /// A response of release 0.3.0, which has no `message`.
-  private static final String PLAN = "{'job':5,'sentence':'draining node 1'}";
+  private static final String PLAN = "{'job':5,'message':'draining node 1'}";
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
@@ -148,8 +147,8 @@ class AdminResponsesTest {
             run(
                 "archive verify",
                 "{'request':1,'clearedAlarm':'b is damaged'}",
-                "{'auditsUpTo':0,'problem':'b is damaged (node 1)'}",
-                "{'auditsUpTo':1,'findings':[]}"))
+                "{'auditsUpTo':0,'warnings':['b is damaged (node 1)']}",
+                "{'auditsUpTo':1,'warnings':[],'findings':[]}"))
         .isZero();
     assertThat(output.toString(UTF_8))
         .contains("cleared the earlier alarm: b is damaged")

@@ -29,7 +29,8 @@ class ArchiveCommandTest {
 
   @Test
   void strictVerificationDoesNotWaitForTheEndOfAnOutage() throws IOException {
-    assertThat(verify(List.of("'auditsUpTo':0,'problem':'unreachable'"), "--strict")).isEqualTo(1);
+    assertThat(verify(List.of("'auditsUpTo':0,'warnings':['unreachable']"), "--strict"))
+        .isEqualTo(1);
   }
 
   @Test
@@ -37,7 +38,8 @@ class ArchiveCommandTest {
     String cleared = "'clearedAlarm':'a gap'";
     String lingering = "'auditsUpTo':1,'warnings':['a gap (node 1)']";
 
-    assertThat(verify(List.of(cleared, lingering, "'auditsUpTo':1"), "--strict")).isZero();
+    assertThat(verify(List.of(cleared, lingering, "'auditsUpTo':1,'warnings':[]"), "--strict"))
+        .isZero();
     assertThat(verify(List.of(cleared, lingering, FAILING), "--strict")).isEqualTo(1);
   }
 }

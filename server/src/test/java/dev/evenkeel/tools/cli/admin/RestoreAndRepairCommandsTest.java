@@ -11,7 +11,7 @@ class RestoreAndRepairCommandsTest {
 
   @Test
   void aRestoreFailsIfATableIsMissing() throws IOException {
-    String plan = "'job':0,'sentence':'restoring 1 table','message':'restoring 1 table'";
+    String plan = "'job':0,'message':'restoring 1 table'";
 
     assertThat(node.run(List.of(plan), "restore tables")).isZero();
     assertThat(

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.admin;
 
+import static dev.evenkeel.data.admin.GoldenResponsesTest.ARCHIVE;
 import static dev.evenkeel.data.admin.GoldenResponsesTest.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests the output and exit status of `evenkeel status`.
 class StatusCommandTest {
   private static final String AT_RISK = "'state':'at risk','problems':['node 2 is away']";
-  private static final String ARCHIVE = "'archive':{'behindSeconds':0}";
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -120,7 +120,7 @@ class StatusCommandTest {
       textBlock =
           """
           'disaster':{'loss':'bounded','lossSeconds':4,'archiveImpaired':false} | healthy | at most 4 seconds | 0
-          'disaster':{'loss':'','archiveImpaired':true},'problems':['it is full'] | available, but | it is full | 1
+          'disaster':{'loss':'bounded','lossSeconds':4,'archiveImpaired':true},'problems':['it is full'] | available, but | it is full | 1
           'disaster':{'loss':'everything','archiveImpaired':false} | available, but is not protected | lose all data | 1
           'disaster':{'loss':'unknown','archiveImpaired':false} | available, but is not known to be fully archived | lose whole tables | 1
           'backups':{'scheduled':1,'missing':0,'tables':[{'table':'a','ageSeconds':3725}]} | healthy | 1 hour 2 minutes ago | 0
@@ -130,7 +130,7 @@ class StatusCommandTest {
           """)
   void problemsFailTheCommandAndOtherWarningsFailOnlyStrict(
       String members, String verdict, String line, int strictStatus) throws Exception {
-    List<String> status = List.of(status(ARCHIVE + ",'region':'r'," + members));
+    List<String> status = List.of(status(ARCHIVE, "'region':'r'", members));
 
     assertThat(run(status, "--text")).isEqualTo(members.contains("'problems'") ? 1 : 0);
     assertThat(out.toString(UTF_8)).startsWith("region r is " + verdict).contains(line);

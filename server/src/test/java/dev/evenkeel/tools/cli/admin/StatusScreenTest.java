@@ -41,8 +41,8 @@ class StatusScreenTest {
       throws Exception {
     String json =
         GoldenResponsesTest.status(
-            "'archive':{'behindSeconds':0},"
-                + "'encryption':{'archiveKey':'ab','volumesDeclared':false,'warning':''},"
+            GoldenResponsesTest.ARCHIVE,
+            "'encryption':{'archiveKey':'ab','volumesDeclared':false,'warning':''},"
                 + "'settings':{'compared':3,'unknown':%s,'differences':%s}"
                     .formatted(unknown, differences));
     Fields status = new Fields("test", Responses.members(JsonText.parse(json)));
