@@ -5,7 +5,7 @@ import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.file.DurableDirectories;
 import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.platform.file.LockFile;
-import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.platform.text.StrictText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -210,7 +210,7 @@ final class KeyFiles {
 
   private static byte[] decode(String master, byte[] content) throws IOException {
     try {
-      return Base64.getDecoder().decode(DecodedText.of(content).text().strip());
+      return Base64.getDecoder().decode(StrictText.decode(master, content).strip());
     } catch (IllegalArgumentException e) {
       throw new IOException(master + " is not valid Base64", e);
     }

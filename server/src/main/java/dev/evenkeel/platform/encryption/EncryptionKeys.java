@@ -2,7 +2,7 @@ package dev.evenkeel.platform.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.platform.text.StrictText;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -23,12 +23,12 @@ public record EncryptionKeys(List<EncryptionKey> all, @Nullable EncryptionKey ac
   private static final Pattern LINE =
       Pattern.compile("(?i)([0-9a-f]{16})\\h+([a-z0-9+/]{43}=?)(\\h+active)?");
 
-  /// Parses a key file in any text encoding. Errors never quote it.
+  /// Parses a key file. Errors never quote it.
   ///
   /// @param source names the file in errors
   public static EncryptionKeys parse(String source, byte[] file) throws IOException {
     EncryptionKeys keys = NONE;
-    List<String> lines = DecodedText.of(file).text().lines().toList();
+    List<String> lines = StrictText.decode(source, file).lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).replaceFirst("#.*", "").strip();
       keys = line.isEmpty() ? keys : keys.plus(line, source + ", line " + (i + 1));

@@ -51,7 +51,7 @@ final class Der {
         "the key has explicit curve parameters instead of a named curve");
   }
 
-  /// Detects the format of a file that contains no PEM blocks.
+  /// Detects the format of a binary file.
   static PemFile.Form detectFormat(byte[] file) {
     try {
       ByteBuffer fields = content(ByteBuffer.wrap(file), SEQUENCE);

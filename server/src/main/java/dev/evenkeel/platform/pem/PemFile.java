@@ -1,6 +1,6 @@
 package dev.evenkeel.platform.pem;
 
-import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.platform.text.StrictText;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -15,16 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The parsed contents of a key or certificate file, in any text encoding.
+/// The parsed contents of a key or certificate file.
 ///
 /// @param blocks the PEM blocks; empty if the file has another format
 /// @param form the format of the file
 record PemFile(Path path, List<Block> blocks, Form form) {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)(-----END \\1-----|\\z)", Pattern.DOTALL);
-
-  /// Matches header lines such as `Proc-Type: 4,ENCRYPTED`.
-  private static final Pattern HEADER = Pattern.compile("(?m)^\\s*[A-Za-z-]+:.*$");
 
   private static final Pattern PLAIN = Pattern.compile("[\\w./+-]+");
 
@@ -50,7 +47,7 @@ record PemFile(Path path, List<Block> blocks, Form form) {
     }
 
     byte[] der() {
-      return Base64.getMimeDecoder().decode(HEADER.matcher(content).replaceAll(""));
+      return Base64.getMimeDecoder().decode(content);
     }
   }
 
@@ -67,8 +64,16 @@ record PemFile(Path path, List<Block> blocks, Form form) {
     } catch (AccessDeniedException e) {
       throw new IOException("no permission to read " + path, e);
     }
-    // Text copied from a JSON file has escaped line breaks.
-    String text = DecodedText.of(content).text().replace("\\r", "").replace("\\n", "\n");
+    String text;
+    try {
+      text = StrictText.decode(path.toString(), content);
+    } catch (StrictText.InvalidException e) {
+      Form form = Der.detectFormat(content);
+      if (form == Form.OTHER) {
+        throw e;
+      }
+      return new PemFile(path, List.of(), form);
+    }
     List<Block> blocks = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(text);
     while (matcher.find()) {
@@ -76,9 +81,17 @@ record PemFile(Path path, List<Block> blocks, Form form) {
         throw new InvalidKeySpecException(
             path + " is truncated: missing the line -----END " + matcher.group(1) + "-----");
       }
+      // The decoder would skip the backslash of an escaped line break, but not its letter.
+      if (matcher.group(2).contains("\\")) {
+        throw new InvalidKeySpecException(
+            path
+                + ", line "
+                + text.substring(0, matcher.start(2)).lines().count()
+                + ": escaped line breaks; replace each \\n with a line break");
+      }
       blocks.add(new Block(matcher.group(1), matcher.group(2)));
     }
-    return new PemFile(path, blocks, blocks.isEmpty() ? Der.detectFormat(content) : Form.PEM);
+    return new PemFile(path, blocks, blocks.isEmpty() ? Form.OTHER : Form.PEM);
   }
 
   /// Returns an error message that says what is missing and what the file contains instead.

@@ -1,5 +1,4 @@
-/// Reads private keys and certificates from files, tolerating common variations in how they were
-/// saved. Issues the certificates of a new cluster.
+/// Reads private keys and certificates from files. Issues the certificates of a new cluster.
 ///
 /// ```
 /// PemFile ─┬▶ PemKey           unencrypted PKCS #8, PKCS #1 or SEC 1 (see Der)

@@ -1,6 +1,6 @@
 package dev.evenkeel.tools.client;
 
-import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.platform.text.StrictText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -103,7 +103,7 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
     }
     String text;
     try {
-      text = DecodedText.of(Files.readAllBytes(file)).text();
+      text = StrictText.decode(file.toString(), Files.readAllBytes(file));
     } catch (NoSuchFileException _) {
       return false;
     }

@@ -50,7 +50,12 @@ final class ItemFile {
     try (InputStream file = bytes()) {
       long invalidLine = StrictText.invalidLine(file, encoding);
       if (invalidLine > 0) {
-        throw undecodable(invalidLine);
+        throw new SyntaxException(
+            "line "
+                + invalidLine
+                + ": invalid "
+                + encoding
+                + "; save the file as UTF-8, or pass --encoding with its encoding, such as windows-1252 (Western Europe, Americas), windows-1250 (Central Europe) or UTF-16");
       }
     }
     char[] chars = new char[BEGINNING_CHARS];
@@ -61,20 +66,6 @@ final class ItemFile {
       }
       beginning = new String(chars, 0, length);
     }
-    // The zero bytes of wider encodings are valid UTF-8, but no file of items starts with them.
-    int zero = beginning.indexOf('\0');
-    if (zero == 0 || zero == 1) {
-      throw undecodable(1);
-    }
-  }
-
-  private SyntaxException undecodable(long line) {
-    return new SyntaxException(
-        "line "
-            + line
-            + ": invalid "
-            + encoding
-            + "; save the file as UTF-8, or pass --encoding with its encoding, such as windows-1252 (Western Europe, Americas), windows-1250 (Central Europe) or UTF-16");
   }
 
   /// Whether the content starts like a gzip file.

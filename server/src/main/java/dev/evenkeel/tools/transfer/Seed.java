@@ -10,8 +10,6 @@ import dev.evenkeel.tools.client.TableShape;
 import dev.evenkeel.tools.template.Project;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,10 +142,10 @@ record Seed(Project.Items items) {
   }
 
   private static String optionsText(Path file) throws SyntaxException {
-    try (InputStream in = Files.newInputStream(optionsFile(file))) {
-      return StrictText.reader(in, UTF_8.newDecoder()).readAllAsString();
-    } catch (CharacterCodingException _) {
-      throw new SyntaxException("invalid UTF-8 in " + optionsFile(file) + "; save it as UTF-8");
+    try {
+      return StrictText.decode(optionsFile(file).toString(), Files.readAllBytes(optionsFile(file)));
+    } catch (StrictText.InvalidException e) {
+      throw new SyntaxException(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new SyntaxException(optionsFile(file) + ": " + ProjectFiles.reason(e));
     }

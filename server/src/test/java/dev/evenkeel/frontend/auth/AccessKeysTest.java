@@ -149,8 +149,7 @@ class AccessKeysTest {
     Path copy =
         Files.writeString(
             data.resolve("copy"),
-            Files.readString(directory.resolve("master.key")) + "\r\n",
-            StandardCharsets.UTF_16);
+            "\uFEFF" + Files.readString(directory.resolve("master.key")) + "\r\n");
     AccessKeys found = AccessKeys.open(data.resolve("new"), CLOCK);
     ArchivedKeys restoring = new ArchivedKeys(found, archive);
 

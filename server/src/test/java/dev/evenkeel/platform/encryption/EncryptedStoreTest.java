@@ -2,6 +2,7 @@ package dev.evenkeel.platform.encryption;
 
 import static dev.evenkeel.platform.encryption.TestKeys.key;
 import static dev.evenkeel.platform.encryption.TestKeys.upTo;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +14,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -174,15 +174,15 @@ class EncryptedStoreTest {
         .readAllBytes();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
-  void aKeyFileSurvivesAnEditor(Charset encoding) throws IOException {
+  @Test
+  void aKeyFileSurvivesAnEditor() throws IOException {
     byte[] file = upTo(2).toFile();
     String edited =
         new String(file, UTF_8)
             .replace("\n", " \r\n\r\n")
             .replace(" active", "\tACTIVE # since May");
-    assertThat(EncryptionKeys.parse("keys", edited.getBytes(encoding)).toFile()).isEqualTo(file);
+    assertThat(EncryptionKeys.parse("keys", ("\uFEFF" + edited).getBytes(UTF_8)).toFile())
+        .isEqualTo(file);
   }
 
   @Test
@@ -190,6 +190,8 @@ class EncryptedStoreTest {
     assertThatThrownBy(
             () -> EncryptionKeys.parse("keys", key(1).line().replace(" A", " B").getBytes(UTF_8)))
         .hasMessage("keys, line 1: the key does not match its ID; restore the line from a copy");
+    assertThatThrownBy(() -> EncryptionKeys.parse("keys", key(1).line().getBytes(UTF_16)))
+        .hasMessage("keys, line 1: invalid UTF-8; convert it to UTF-8");
     assertThatThrownBy(new KeySource.Command("echo sealed " + key(1).line() + " >&2; exit 3")::load)
         .hasMessage("the key command exited with status 3: sealed " + key(1).id() + " …");
   }

@@ -83,24 +83,32 @@ class PemFilesTest {
     assertThat(key("curve.pem").getAlgorithm()).isEqualTo("EC");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void everyEncodingIsRead(String encoding) throws Exception {
-    for (String mark : new String[] {"", "\uFEFF"}) {
-      for (String file : new String[] {"ec.pem", "node.crt"}) {
-        String text = mark + Files.readString(directory.resolve(file)).replace("\n", "\r\n  ");
-        Files.write(directory.resolve("saved-" + file), text.getBytes(Charset.forName(encoding)));
-      }
-      assertThat(key("saved-ec.pem")).isEqualTo(key("ec.pem"));
-      assertThat(certificates("saved-node.crt")).isEqualTo(certificates("node.crt"));
+  @Test
+  void byteOrderMarkAndWindowsLineBreaksAreRead() throws Exception {
+    for (String file : new String[] {"ec.pem", "node.crt"}) {
+      String text = "\uFEFF" + Files.readString(directory.resolve(file)).replace("\n", "\r\n  ");
+      Files.writeString(directory.resolve("saved-" + file), text);
     }
+    assertThat(key("saved-ec.pem")).isEqualTo(key("ec.pem"));
+    assertThat(certificates("saved-node.crt")).isEqualTo(certificates("node.crt"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "x-UTF-16LE-BOM"})
+  void rejectsOtherEncodings(Charset encoding) throws Exception {
+    Files.writeString(
+        directory.resolve("wide.pem"), Files.readString(directory.resolve("ec.pem")), encoding);
+    assertThatExceptionOfType(IOException.class)
+        .isThrownBy(() -> key("wide.pem"))
+        .withMessageEndingWith("wide.pem, line 1: invalid UTF-8; convert it to UTF-8");
   }
 
   @Test
-  void readsKeyCopiedFromJson() throws Exception {
+  void rejectsKeyCopiedFromJson() throws Exception {
     String text = Files.readString(directory.resolve("ec.pem")).replace("\n", "\\n");
-    Files.writeString(directory.resolve("json.pem"), text);
-    assertThat(key("json.pem")).isEqualTo(key("ec.pem"));
+    Files.writeString(directory.resolve("json.pem"), "# a key\n" + text);
+    assertRejected(
+        "json.pem", "json.pem, line 2: escaped line breaks; replace each \\n with a line break");
   }
 
   @Test

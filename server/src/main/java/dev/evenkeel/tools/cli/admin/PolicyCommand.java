@@ -3,7 +3,7 @@ package dev.evenkeel.tools.cli.admin;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.platform.text.StrictText;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
@@ -211,7 +211,9 @@ public final class PolicyCommand {
           throw CommandException.failure(
               file + " is " + (bytes.length == 0 ? "empty" : "too large for a key set"));
         }
-        return DecodedText.of(bytes).text();
+        return StrictText.decode(file.toString(), bytes);
+      } catch (StrictText.InvalidException e) {
+        throw CommandException.failure(String.valueOf(e.getMessage()));
       } catch (IOException _) {
         throw CommandException.failure(file + " is not a readable file");
       }

@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.item;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
@@ -15,7 +13,6 @@ import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.transfer.PlainJson;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -68,9 +65,9 @@ public final class PutCommand extends ClientCommand {
       return given;
     }
     try {
-      return StrictText.reader(context.in(), UTF_8.newDecoder()).readAllAsString();
-    } catch (CharacterCodingException _) {
-      throw CommandException.usage("standard input is not valid UTF-8");
+      return StrictText.decode("standard input", context.in().readAllBytes());
+    } catch (StrictText.InvalidException e) {
+      throw CommandException.usage(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw CommandException.failure("cannot read standard input: " + e.getMessage());
     }

@@ -7,7 +7,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.TableSchema;
-import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.platform.text.StrictText;
 import dev.evenkeel.tools.cli.admin.FleetCommand;
 import dev.evenkeel.tools.cli.admin.RestoreWatch;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
@@ -159,12 +159,14 @@ public final class RestoreCommand {
 
     private static String read(Path file) throws CommandException {
       try (InputStream in = Files.newInputStream(file)) {
-        String text = DecodedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
+        String text = StrictText.decode(file.toString(), in.readNBytes(MASTER_BYTES_MAX)).strip();
         if (!text.matches("[A-Za-z0-9+/=]+")) {
           throw CommandException.failure(
               "--master-key: " + file + " is not a node's keys/master.key");
         }
         return text;
+      } catch (StrictText.InvalidException e) {
+        throw CommandException.failure("--master-key: " + e.getMessage());
       } catch (IOException _) {
         throw CommandException.failure("--master-key: " + file + " is not a readable file");
       }
