@@ -30,7 +30,7 @@ class SettingFuzzer {
   @FuzzTest
   void onlyUsageErrorsAreThrown(byte[] data) {
     SettingValue value = new SettingValue("--setting", new String(data, UTF_8));
-    for (SettingKey<?> key : SettingKeys.all()) {
+    for (SettingKey<?> key : SettingTopic.allKeys()) {
       try {
         var _ = key.parser().parse(value);
       } catch (CommandException e) {

@@ -4,7 +4,6 @@ import dev.evenkeel.platform.environment.Network;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -85,11 +84,8 @@ public record MemberSettings(
           return each;
         }
       }
-      throw CommandException.usage(
-          list.source()
-              + ": '"
-              + text
-              + "' is not a valid set of roles; use router (stores no data) or router,storage, optionally with memds and admission");
+      throw list.invalid(
+          "a valid set of roles; use router (stores no data) or router,storage, optionally with memds and admission");
     }
   }
 
@@ -182,11 +178,7 @@ public record MemberSettings(
 
   /// Parses comma-separated addresses without resolving the hosts.
   static List<InetSocketAddress> addresses(SettingValue list) throws CommandException {
-    List<InetSocketAddress> addresses = new ArrayList<>();
-    for (String each : list.value().split(",", -1)) {
-      addresses.add(address(new SettingValue(list.source(), each)));
-    }
-    return addresses;
+    return list.all(MemberSettings::address);
   }
 
   /// Parses `host:port` without resolving the host.
@@ -194,8 +186,7 @@ public record MemberSettings(
     String text = address.value().strip();
     Matcher matcher = ADDRESS.matcher(text);
     if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > PORT_MAX) {
-      throw CommandException.usage(
-          address.source() + ": '" + text + "' is not a valid address (host:port)");
+      throw address.part(text).invalid("a valid address (host:port)");
     }
     String host = matcher.group(1).replace("[", "").replace("]", "");
     return InetSocketAddress.createUnresolved(host, Integer.parseInt(matcher.group(2)));
@@ -203,22 +194,20 @@ public record MemberSettings(
 
   /// Parses comma-separated nodes.
   static SortedMap<Integer, Peer> peers(SettingValue list) throws CommandException {
-    String source = list.source();
+
     SortedMap<Integer, Peer> nodes = new TreeMap<>();
     for (String each : list.value().split(",", -1)) {
       Matcher matcher = PEER.matcher(each.strip());
       if (!matcher.matches()
           || Integer.parseInt(matcher.group(1)) > NUMBER_MAX
           || Integer.parseInt(matcher.group(4)) > PORT_MAX) {
-        throw CommandException.usage(
-            source + ": '" + each.strip() + "' is not a valid node (" + FORM + ")");
+        throw list.part(each.strip()).invalid("a valid node (" + FORM + ")");
       }
       String host = matcher.group(3).replace("[", "").replace("]", "");
       Peer peer = new Peer(matcher.group(2), host, Integer.parseInt(matcher.group(4)));
       if (nodes.containsValue(peer)
           || nodes.put(Integer.parseInt(matcher.group(1)), peer) != null) {
-        throw CommandException.usage(
-            source + " contains a duplicate node number or address: " + each.strip());
+        throw list.error(" contains a duplicate node number or address: " + each.strip());
       }
     }
     return nodes;

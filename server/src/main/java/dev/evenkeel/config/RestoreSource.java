@@ -20,14 +20,13 @@ public record RestoreSource(ArchiveLocation location, String region, String prof
         entry.value().startsWith("s3:")
             ? entry.value().split("[?&]", -1)
             : new String[] {entry.value()};
-    ArchiveLocation location = ArchiveSetting.location(new SettingValue(entry.source(), parts[0]));
+    ArchiveLocation location = BackupSettings.location(entry.part(parts[0]));
     Map<String, String> options = new HashMap<>();
     for (int i = 1; i < parts.length; i++) {
       String[] option = parts[i].split("=", 2);
       if (!OPTION.matcher(parts[i]).matches() || options.put(option[0], option[1]) != null) {
-        throw CommandException.usage(
-            entry.source()
-                + ": option "
+        throw entry.error(
+            ": option "
                 + i
                 + " of "
                 + parts[0]
@@ -41,8 +40,8 @@ public record RestoreSource(ArchiveLocation location, String region, String prof
     return endpoint == null
         ? source
         : source.orAt(
-            ArchiveSetting.endpoint(
-                new SettingValue(entry.source() + ": the endpoint of " + parts[0], endpoint)));
+            new SettingValue(entry.source() + ": the endpoint of " + parts[0], endpoint)
+                .storeUrl());
   }
 
   /// Gives an endpoint to a bucket that has none.

@@ -7,17 +7,23 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/// The definition of one setting. Its flag, environment variable, configuration file entry and help
-/// text are all derived from it.
+/// The declaration of one setting. Its flag, environment variable, configuration file entry and
+/// help text are all derived from it.
 ///
 /// @param name the name in the configuration file, such as `data-dir`
 /// @param label the placeholder for the value in help text, such as `PATH`; support bundles redact
 ///   a `SECRET`, a `COMMAND` or a `URL`
 /// @param defaultValue the default as a user would write it; empty if there is none
-/// @param help the help text, in which `{default}` stands for the default
 public record SettingKey<T>(
-    Kind kind, String name, String label, String defaultValue, Parser<T> parser, String help) {
+    Kind kind,
+    String name,
+    String label,
+    String defaultValue,
+    Parser<T> parser,
+    Scope scope,
+    String help) {
   private static final Pattern URL_WITH_CREDENTIALS = Pattern.compile("://[^/?#]*@");
 
   /// How a setting is written.
@@ -32,13 +38,71 @@ public record SettingKey<T>(
     SWITCH
   }
 
+  /// How a setting relates to those of the cluster's other processes.
+  public enum Scope {
+    /// Each process has its own value.
+    PROCESS,
+    /// The processes must agree, and compare their values. The cluster does not store the setting,
+    /// because it grants access to another system, or a node needs it before it has a quorum. The
+    /// parsed value's `toString` must be the same in every process and release.
+    COMPARED,
+    /// The cluster can store a value, which overrides that of each process while it runs.
+    CLUSTER
+  }
+
   /// Converts and validates a value. Errors must name the value's source.
   public interface Parser<T> {
     T parse(SettingValue value) throws CommandException;
   }
 
-  public SettingKey {
-    help = help.replace("{default}", defaultValue);
+  static <T> SettingKey<T> value(String name, String label, String defaultValue, Parser<T> parser) {
+    return new SettingKey<>(Kind.VALUE, name, label, defaultValue, parser, Scope.PROCESS, "");
+  }
+
+  static <T> SettingKey<T> optional(String name, String label, Parser<T> parser) {
+    return optional(name, label, "", parser);
+  }
+
+  static <T> SettingKey<T> optional(
+      String name, String label, String defaultValue, Parser<T> parser) {
+    return new SettingKey<>(Kind.OPTIONAL, name, label, defaultValue, parser, Scope.PROCESS, "");
+  }
+
+  static <T> SettingKey<T> list(String name, String label, Parser<T> parser) {
+    return new SettingKey<>(Kind.LIST, name, label, "", parser, Scope.PROCESS, "");
+  }
+
+  static SettingKey<Boolean> toggle(String name) {
+    return new SettingKey<>(Kind.SWITCH, name, "", "false", SettingValue::bool, Scope.PROCESS, "");
+  }
+
+  SettingKey<T> compared() {
+    return new SettingKey<>(kind, name, label, defaultValue, parser, Scope.COMPARED, help);
+  }
+
+  SettingKey<T> storedByCluster() {
+    return new SettingKey<>(kind, name, label, defaultValue, parser, Scope.CLUSTER, help);
+  }
+
+  SettingKey<T> withHelp(String text) {
+    String expanded = text.replace("{default}", defaultValue);
+    return new SettingKey<>(kind, name, label, defaultValue, parser, scope, expanded);
+  }
+
+  /// @param source the origin of the text, which errors name
+  public T parse(String source, String text) throws CommandException {
+    return parser.parse(new SettingValue(source, text));
+  }
+
+  /// The default of a list is empty.
+  public boolean hasDefault() {
+    return kind == Kind.LIST || !defaultValue.isEmpty();
+  }
+
+  /// Returns this setting's entry in a map by name, whose values have the types of their settings.
+  @SuppressWarnings("unchecked")
+  @Nullable T in(Map<String, @Nullable Object> values) {
+    return (T) values.get(name);
   }
 
   /// Whether every value is a secret, so that the setting has no flag.

@@ -1,19 +1,27 @@
 package dev.evenkeel.config;
 
 import java.io.File;
-import java.nio.file.Files;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A setting's raw value together with its source, which error messages name.
 public record SettingValue(String source, String value) {
+  /// The default of a [#rate], which leaves about 90% of the machine for requests.
+  static final String DEFAULT_RATE = 4 * Runtime.getRuntime().availableProcessors() + "MB";
+
   /// A Windows path: one with a drive letter, or a UNC path.
-  static final Pattern WINDOWS_PATH =
+  private static final Pattern WINDOWS_PATH =
       Pattern.compile("([A-Za-z]):[\\\\/]+(.*)|\\\\\\\\[^\\\\].*", Pattern.DOTALL);
 
   /// The start of a path that a shell would have expanded.
@@ -25,9 +33,47 @@ public record SettingValue(String source, String value) {
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,6}) ?([smhd])");
   private static final Pattern LONG_DURATION = Pattern.compile("([0-9]{1,4}) ?(w|mo|y)");
 
+  /// Returns other text with the same source.
+  SettingValue part(String text) {
+    return new SettingValue(source, text);
+  }
+
+  /// Returns the entries of a comma-separated list that are not blank.
+  List<SettingValue> entries() {
+    return Stream.of(value.split(",", -1))
+        .filter(each -> !each.isBlank())
+        .map(each -> part(each.strip()))
+        .toList();
+  }
+
+  /// Parses the [#entries].
+  <T> List<T> each(SettingKey.Parser<T> parser) throws CommandException {
+    List<T> parsed = new ArrayList<>();
+    for (SettingValue entry : entries()) {
+      parsed.add(parser.parse(entry));
+    }
+    return parsed;
+  }
+
+  /// Like [#each], but also passes blank entries to the parser, which rejects them.
+  <T> List<T> all(SettingKey.Parser<T> parser) throws CommandException {
+    List<T> parsed = new ArrayList<>();
+    for (String entry : value.split(",", -1)) {
+      parsed.add(parser.parse(part(entry.strip())));
+    }
+    return parsed;
+  }
+
+  /// Returns the choice whose `toString` is the value.
+  <T> T oneOf(T first, T second) throws CommandException {
+    return matching(first + "|" + second, first + " or " + second).equals(first.toString())
+        ? first
+        : second;
+  }
+
   String nonEmpty() throws CommandException {
     if (value.isEmpty()) {
-      throw CommandException.usage(source + " is empty");
+      throw error(" is empty");
     }
     return value;
   }
@@ -58,9 +104,22 @@ public record SettingValue(String source, String value) {
   long bytesAtLeast(long min, String described) throws CommandException {
     long bytes = bytes();
     if (bytes < min) {
-      throw CommandException.usage(source + ": must be at least " + described);
+      throw error(": must be at least " + described);
     }
     return bytes;
+  }
+
+  /// Parses a number of bytes per second.
+  long rate() throws CommandException {
+    return bytesAtLeast(1 << 20, "1 MB per second");
+  }
+
+  /// Parses a whole number of milliseconds or seconds.
+  Duration latency() throws CommandException {
+    long number =
+        Long.parseLong(
+            matching("[0-9]{1,6} ?m?s", "a time such as 25ms or 2s").replaceAll("\\D", ""));
+    return value.endsWith("ms") ? Duration.ofMillis(number) : Duration.ofSeconds(number);
   }
 
   /// Parses a whole number of seconds, minutes, hours or days, such as `24h`. Zero needs no unit.
@@ -82,7 +141,7 @@ public record SettingValue(String source, String value) {
   Duration durationUpTo(int days) throws CommandException {
     Duration duration = duration();
     if (duration.compareTo(Duration.ofDays(days)) > 0) {
-      throw CommandException.usage(source + ": must be at most " + days + "d");
+      throw error(": must be at most " + days + "d");
     }
     return duration;
   }
@@ -125,6 +184,46 @@ public record SettingValue(String source, String value) {
     return value;
   }
 
+  /// Parses an HTTP URL. The error does not repeat it, because it may contain a secret.
+  public URI url() throws CommandException {
+    if (httpUrl(value.strip()) instanceof URI url) {
+      return url;
+    }
+    throw error(": expected a URL that begins with http:// or https://");
+  }
+
+  /// Parses the URL of a DynamoDB endpoint.
+  public URI endpoint() throws CommandException {
+    SettingValue trimmed = part(value.strip().replaceFirst("/+$", ""));
+    trimmed.matching(
+        "https?://[^/?#@]+", "a URL without a path, such as https://db.example.com:8000");
+    return trimmed.url();
+  }
+
+  /// Parses the URL of an object store. The error does not repeat it either.
+  URI storeUrl() throws CommandException {
+    if (httpUrl(value) instanceof URI url
+        && url.getRawUserInfo() == null
+        && url.getRawQuery() == null
+        && url.getRawFragment() == null) {
+      return url;
+    }
+    throw error(
+        " is not a valid server URL (https://host or http://host:port, without credentials)");
+  }
+
+  private static @Nullable URI httpUrl(String text) {
+    try {
+      URI url = new URI(text);
+      boolean isHttp = Set.of("http", "https").contains(String.valueOf(url.getScheme()));
+      return isHttp && url.getHost() != null && url.getPort() <= MemberSettings.PORT_MAX
+          ? url
+          : null;
+    } catch (URISyntaxException _) {
+      return null;
+    }
+  }
+
   /// Returns the value as a path, with a leading `~` expanded to the home directory.
   public Path path() throws CommandException {
     Matcher windowsPath = WINDOWS_PATH.matcher(nonEmpty());
@@ -141,25 +240,15 @@ public record SettingValue(String source, String value) {
   /// No shell expands a configuration file or `--flag=~/x`. Taken literally, such a value would
   /// create a directory named `~` or `$HOME`.
   private Path expanded() throws CommandException {
-    String literal = "write ./" + value + " for a path with exactly this name";
+
     if (!value.equals("~") && !value.startsWith("~/")) {
-      throw CommandException.usage(
-          source + ": cannot expand '" + value + "'; use an absolute path or ~/, or " + literal);
+      String literal = "write ./" + value + " for a path with exactly this name";
+      throw error(": cannot expand '" + value + "'; use an absolute path or ~/, or " + literal);
     }
-    // Earlier releases did not expand the value, so the user's data may be at the literal path.
-    if (Files.exists(Path.of(value))) {
-      throw CommandException.usage(
-          source
-              + ": '"
-              + value
-              + "' also exists under a directory named ~ in the working directory;"
-              + " move it to your home directory, or "
-              + literal);
-    }
+
     String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
     if (!Path.of(home).isAbsolute()) {
-      throw CommandException.usage(
-          source + ": cannot expand '" + value + "' because HOME is not set");
+      throw error(": cannot expand '" + value + "' because HOME is not set");
     }
     return Path.of(home, value.substring(1));
   }
@@ -175,7 +264,12 @@ public record SettingValue(String source, String value) {
             + windowsPath.group(2).replaceAll("[\\\\/]+", "/");
   }
 
-  private CommandException invalid(String expected) {
-    return CommandException.usage(source + ": '" + value + "' is not " + expected);
+  CommandException invalid(String expected) {
+    return error(": '" + value + "' is not " + expected);
+  }
+
+  /// Returns a usage error whose message is the source, followed by the reason.
+  CommandException error(String reason) {
+    return CommandException.usage(source + reason);
   }
 }

@@ -1,149 +1,37 @@
 package dev.evenkeel.config;
 
-import dev.evenkeel.data.model.CapacityMode;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The startup settings of a node.
+/// The startup settings of a node. Read one with [#get]; the most common ones also have a method.
 ///
-/// @param bind the address or host name to listen on
-/// @param port the port to listen on; 0 picks a free port
-/// @param dataDirectory the directory for data and access keys; with `inMemory`, only the access
-///   keys are read from it
-/// @param inMemory whether all data is kept in memory and lost when the process exits
-/// @param region the region name used in ARNs and signatures
-/// @param zones the number of availability zones, each a storage node in this process; ignored in a
-///   multi-node cluster
-/// @param indexWait the maximum time that a global index read waits for earlier writes to reach the
-///   index
-/// @param partitions the minimum number of partitions of new tables and global indexes
-/// @param partitionBytesMax the size at which a partition is split; 0 for no limit
-/// @param copiedPerSecond the maximum bytes per second that each node fetches to rebuild replicas
-/// @param shardLifetime zero if shards do not roll over; null for the default
-/// @param ttlDelay how long an expired item stays
-/// @param capacity whether table throughput limits are enforced
-/// @param archive where backups are stored
-/// @param archiveLimits the archive's size limits
-/// @param buckets the buckets for exports and imports
-/// @param tls the TLS files for client connections, or null for plain HTTP
+/// @param values the parsed values and the defaults, by name
 /// @param member this node's settings in a multi-node cluster, or null for a single-process cluster
-/// @param corsOrigins origins besides loopback that may use a server without access keys, or `*`
-/// @param keepsVersion whether a single-process cluster stays at its cluster version at startup
-/// @param tablesMax the table quota
-/// @param scrubInterval the length of a scrub cycle; zero disables scheduled cycles
-/// @param scrubbedPerSecond the maximum bytes per second that this process reads for scrub
-/// @param regions the regions that this process runs, starting with `region`; empty if it runs only
-///   one
+/// @param buckets the buckets for exports and imports
 /// @param shown the settings that were set explicitly, by name and without secrets
 public record Settings(
-    String bind,
-    int port,
-    Path dataDirectory,
-    boolean inMemory,
-    String region,
-    int zones,
-    Duration indexWait,
-    int partitions,
-    long partitionBytesMax,
-    long copiedPerSecond,
-    Duration rebuildAfter,
-    @Nullable Duration shardLifetime,
-    Duration ttlDelay,
-    CapacityMode capacity,
-    ArchiveLocation archive,
-    ArchiveLimits archiveLimits,
-    BucketSettings buckets,
-    FunctionSettings functions,
-    @Nullable ServerTls tls,
+    Map<String, @Nullable Object> values,
     @Nullable MemberSettings member,
-    SiteSettings sites,
-    Set<String> corsOrigins,
-    boolean keepsVersion,
-    int tablesMax,
-    Duration scrubInterval,
-    long scrubbedPerSecond,
-    MonitoringSettings monitoring,
-    AccessSettings access,
-    ProtectionSettings protection,
-    TestSettings testing,
-    List<String> regions,
+    BucketSettings buckets,
+    SecuritySettings.Secrets secrets,
     Map<String, SettingValue> shown) {
-  /// The archive's subdirectory within the data directory of a single-process cluster.
-  private static final String ARCHIVE = "archive";
-
-  /// Returns the default archive location of a single-process cluster.
-  ///
-  /// @param dataDirectory the data directory, or null for an in-memory cluster
-  public static ArchiveLocation defaultArchive(@Nullable Path dataDirectory) {
-    return dataDirectory == null
-        ? new ArchiveLocation.Memory()
-        : new ArchiveLocation.Directory(dataDirectory.resolve(ARCHIVE).toAbsolutePath());
+  public Settings {
+    values = Collections.unmodifiableMap(values);
   }
 
-  /// Returns the settings of one of the `regions`.
-  public Settings ofRegion(String name, Path directory) {
-    return with(
-        name,
-        port == 0 ? 0 : port + regions.indexOf(name),
-        directory,
-        name.equals(region) ? testing : testing.withoutInit());
+  /// Returns the value of a setting that is set or has a default.
+  public <T> T get(SettingKey<T> key) {
+    return Objects.requireNonNull(find(key), key.name());
   }
 
-  /// Returns the settings of the database of one access key.
-  public Settings ofIsolated(String name) {
-    return with(name, port, dataDirectory, testing);
-  }
-
-  private Settings with(String name, int ownPort, Path directory, TestSettings ownTesting) {
-    return new Settings(
-        bind,
-        ownPort,
-        directory,
-        inMemory,
-        name,
-        zones,
-        indexWait,
-        partitions,
-        partitionBytesMax,
-        copiedPerSecond,
-        rebuildAfter,
-        shardLifetime,
-        ttlDelay,
-        capacity,
-        inMemory || !archive.equals(defaultArchive(dataDirectory))
-            ? archive
-            : defaultArchive(directory),
-        archiveLimits,
-        buckets,
-        functions,
-        tls,
-        member,
-        sites,
-        corsOrigins,
-        keepsVersion,
-        tablesMax,
-        scrubInterval,
-        scrubbedPerSecond,
-        monitoring,
-        access,
-        protection,
-        ownTesting,
-        List.of(),
-        shown);
-  }
-
-  /// Whether this process is a router, which stores nothing.
-  public boolean isRouterOnly() {
-    return member != null && member.isRouterOnly();
-  }
-
-  /// Whether the process keeps data in `dataDirectory`.
-  public boolean usesDisk() {
-    return !inMemory && !isRouterOnly();
+  /// Returns the value of a setting, or null if it has none.
+  public <T> @Nullable T find(SettingKey<T> key) {
+    return key.in(values);
   }
 
   /// Whether a setting was configured explicitly.
@@ -151,9 +39,93 @@ public record Settings(
     return shown.containsKey(key.name());
   }
 
+  /// Returns a copy with one other value. It is not validated, and changes no other default.
+  public <T> Settings with(SettingKey<T> key, @Nullable T value) {
+    Map<String, @Nullable Object> changed = new HashMap<>(values);
+    changed.put(key.name(), value);
+    return new Settings(changed, member, buckets, secrets, shown);
+  }
+
+  /// Returns the settings of one of the [#regions].
+  public Settings ofRegion(String name, Path directory) {
+    boolean hasOwnArchive = archive().equals(defaultArchive(dataDirectory()));
+    return with(ServerSettings.REGION, name)
+        .with(ServerSettings.PORT, port() == 0 ? 0 : port() + regions().indexOf(name))
+        .with(ServerSettings.DATA_DIR, directory)
+        .with(BackupSettings.ARCHIVE, hasOwnArchive ? defaultArchive(directory) : archive())
+        .with(TestSettings.INIT, name.equals(region()) ? get(TestSettings.INIT) : List.of())
+        .with(TestSettings.REGIONS, List.of());
+  }
+
+  public String bind() {
+    return get(ServerSettings.BIND);
+  }
+
+  public int port() {
+    return get(ServerSettings.PORT);
+  }
+
+  /// With [#inMemory], only the access keys are read from this directory.
+  public Path dataDirectory() {
+    return get(ServerSettings.DATA_DIR);
+  }
+
+  public boolean inMemory() {
+    return get(ServerSettings.IN_MEMORY);
+  }
+
+  public String region() {
+    return get(ServerSettings.REGION);
+  }
+
+  /// The regions that this process runs, starting with [#region]; empty if it runs only one.
+  public List<String> regions() {
+    return get(TestSettings.REGIONS);
+  }
+
+  /// The number of storage nodes in a single-process cluster.
+  public int zones() {
+    return get(NodeSettings.ZONES);
+  }
+
+  public ArchiveLocation archive() {
+    return get(BackupSettings.ARCHIVE);
+  }
+
+  /// The TLS files for client connections, or null for plain HTTP.
+  public @Nullable ServerTls tls() {
+    @Nullable Path certificate = find(SecuritySettings.CERT);
+    return certificate == null ? null : new ServerTls(certificate, get(SecuritySettings.KEY));
+  }
+
+  /// Whether this process is a router, which stores nothing.
+  public boolean isRouterOnly() {
+    return member != null && member.isRouterOnly();
+  }
+
+  /// Whether the process keeps data in its data directory.
+  public boolean usesDisk() {
+    return !inMemory() && !isRouterOnly();
+  }
+
   /// Whether the archive location was configured explicitly.
   public boolean isArchiveConfigured() {
-    return !archive.equals(new ArchiveLocation.None())
-        && !archive.equals(defaultArchive(inMemory ? null : dataDirectory));
+    return !archive().equals(new ArchiveLocation.None())
+        && !archive().equals(defaultArchive(inMemory() ? null : dataDirectory()));
+  }
+
+  /// Returns the default archive location of a single-process cluster.
+  ///
+  /// @param dataDirectory the data directory, or null for an in-memory cluster
+  public static ArchiveLocation defaultArchive(@Nullable Path dataDirectory) {
+    return dataDirectory == null
+        ? new ArchiveLocation.Memory()
+        : new ArchiveLocation.Directory(dataDirectory.resolve("archive").toAbsolutePath());
+  }
+
+  /// Omits the secrets.
+  @Override
+  public String toString() {
+    return "Settings" + shown;
   }
 }

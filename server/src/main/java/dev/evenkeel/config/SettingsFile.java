@@ -1,230 +1,133 @@
 package dev.evenkeel.config;
 
-import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.platform.text.StrictText;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Parses a configuration file in Java properties format, tolerating common variations.
+/// Reads a configuration file: Java properties in UTF-8.
 ///
-/// Names are accepted in any spelling (`data-dir`, `DATA_DIR`, `dataDir`, `EVENKEEL_DATA_DIR`), and
-/// values with or without quotes. Syntax that the properties format would silently misinterpret,
-/// such as a backslash in a path or a trailing comment, is rejected with the line number and a
-/// suggested fix.
+/// Names ignore case and separators (`data-dir`, `dataDir`, `EVENKEEL_DATA_DIR`), and values can be
+/// quoted. A path that starts with `${config-dir}` is relative to the file's directory.
 ///
-/// A path that starts with `${config-dir}` is relative to the file's directory.
-final class SettingsFile {
-  private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
+/// [Properties] reports no line numbers, and silently misreads some lines: it drops the backslashes
+/// of a Windows path, and takes a trailing comment as part of the value. Each entry is therefore
+/// checked and loaded separately.
+public final class SettingsFile {
+  /// The escape sequences that are accepted. A backslash before a letter, or after a drive letter,
+  /// is more likely part of a Windows path.
+  private static final Pattern ESCAPE =
+      Pattern.compile("\\\\\\\\|(?<![=\\s\"'][A-Za-z]:)\\\\([:=#! \"'\n]|u\\p{XDigit}{4})");
 
-  /// Invisible characters at either end of a line: any kind of space, and zero-width marks.
-  private static final Pattern BLANKS =
-      Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$");
+  private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(\\\\\\\\)*\\\\\\z");
+  private static final Pattern TRAILING_COMMENT = Pattern.compile("\\s[#;](\\s|$)");
+  private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
 
-  private static final Pattern COMMENT = Pattern.compile("[#!;].*|//.*");
-  private static final Pattern NAME_AND_VALUE =
-      Pattern.compile("([^\\s=:]*)\\s*[=:]?\\s*(.*)", Pattern.DOTALL);
-  private static final Pattern TRAILING_COMMENT = Pattern.compile("(.*?)\\s+[#;](\\s.*|)");
-  private static final Pattern QUOTED =
-      Pattern.compile(
-          "\"(.*)\"|'(.*)'|[\u201C\u201D\u201E](.*)[\u201C\u201D]|[\u2018\u2019](.*)\u2019");
-  private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-fA-F]{4})|(.?))");
-  private static final String ESCAPED = "\\:=#! \"'";
-  private static final Pattern NON_ASCII = Pattern.compile("[^\\x00-\\x7F]");
+  /// Curly quotes and invisible characters, which word processors put around a value.
+  private static final Pattern PASTED =
+      Pattern.compile("^[\\u2018-\\u201F\\p{Z}\\p{Cf}&&[^ ]]|[\\p{Z}\\p{Cf}&&[^ ]]$");
 
   private static final Pattern CONFIG_DIR = Pattern.compile("^(file:)?\\$\\{config-dir}(?=/|$)");
-
-  private final Path path;
-
-  /// The valid setting names, keyed by name without dashes.
-  private final Map<String, String> names = new LinkedHashMap<>();
-
-  private final Map<String, Entry> found = new LinkedHashMap<>();
 
   /// @param name the name as spelled in the file
   private record Entry(int line, String name, String value) {}
 
-  private SettingsFile(Path path, Collection<String> names) {
-    this.path = path;
-    names.forEach(name -> this.names.put(normalize(name), name));
+  private SettingsFile() {}
+
+  /// Returns the settings in a file by their canonical names, without validating their values.
+  ///
+  /// @throws CommandException if a line is invalid; the message names the line
+  public static Map<String, SettingValue> read(Path path) throws CommandException {
+    try {
+      String text = StrictText.decode(path.toString(), Files.readAllBytes(path));
+      return parse(path, text.lines().map(String::strip).toList());
+    } catch (StrictText.InvalidException e) {
+      throw CommandException.usage(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      String reason =
+          switch (e) {
+            case NoSuchFileException _ -> "no such file";
+            case AccessDeniedException _ -> "permission denied";
+            default -> String.valueOf(e.getMessage());
+          };
+      throw CommandException.usage("cannot read configuration file " + path + ": " + reason);
+    }
   }
 
-  /// Returns the settings in a file, by canonical name.
-  ///
-  /// @param names the names of all valid settings
-  /// @throws CommandException if a line is invalid; the message names the line
-  static Map<String, SettingValue> read(Path path, Collection<String> names)
-      throws CommandException {
-    SettingsFile file = new SettingsFile(path, names);
-    file.read();
-    Map<String, SettingValue> settings = new LinkedHashMap<>();
-    file.found.forEach((name, typed) ->
-        settings.put(
-            name, new SettingValue(name + " in " + file.location(typed.line()), typed.value())));
+  private static Map<String, SettingValue> parse(Path path, List<String> lines)
+      throws IOException, CommandException {
+    Map<String, String> names = new LinkedHashMap<>();
+    SettingTopic.allKeys().forEach(key -> names.put(normalize(key.name()), key.name()));
+    Map<String, Entry> entries = new HashMap<>();
+    Map<String, SettingValue> settings = new HashMap<>();
+    for (int i = 0; i < lines.size(); i++) {
+      int number = i + 1;
+      String text = lines.get(i);
+      if (text.isEmpty() || text.startsWith("#") || text.startsWith("!")) {
+        continue;
+      }
+      while (CONTINUED.matcher(text).find() && i + 1 < lines.size()) {
+        text += "\n" + lines.get(++i);
+      }
+      Entry entry = load(path, number, text);
+      @Nullable String name = names.get(normalize(entry.name()).replaceFirst("^evenkeel", ""));
+      if (name == null) {
+        String valid = " (valid settings: " + String.join(", ", names.values()) + ")";
+        throw error(path, number, "unknown setting '" + entry.name() + "'" + valid);
+      }
+      if (entries.put(name, entry) instanceof Entry(int line, String spelled, String value)
+          && !spelled.equals(entry.name())
+          && !value.equals(entry.value())) {
+        String other = spelled + " on line " + line;
+        throw error(
+            path, number, entry.name() + " conflicts with " + other + "; remove one of them");
+      }
+      settings.put(
+          name, new SettingValue(name + " in " + path + ", line " + number, entry.value()));
+    }
     return settings;
   }
 
-  private void read() throws CommandException {
-    DecodedText decoded = decode();
-    String[] lines = LINE_END.split(decoded.text(), -1);
-    for (int i = 0; i < lines.length; i++) {
-      int number = i + 1;
-      String line = withoutBlanks(lines[i]);
-      if (line.isEmpty() || COMMENT.matcher(line).matches()) {
-        continue;
-      }
-      while (isContinued(line) && i + 1 < lines.length) {
-        i++;
-        line = line.substring(0, line.length() - 1) + withoutBlanks(lines[i]);
-      }
-      parseLine(number, line, decoded.isGuess());
+  private static Entry load(Path path, int line, String text) throws IOException, CommandException {
+    String unescaped = ESCAPE.matcher(text).replaceAll("_");
+    if (unescaped.contains("\\")) {
+      throw error(
+          path,
+          line,
+          "a backslash starts an escape sequence; write / in a path, or \\\\ for a backslash");
     }
+    Properties loaded = new Properties();
+    loaded.load(new StringReader(text));
+    String name = String.join("", loaded.stringPropertyNames());
+    String value = loaded.getProperty(name, "");
+    if (QUOTED.matcher(value).matches() && !unescaped.endsWith("_")) {
+      value = value.substring(1, value.length() - 1);
+    } else if (TRAILING_COMMENT.matcher(unescaped).find()) {
+      throw error(path, line, "a comment must be on its own line; move it, or quote the value");
+    } else if (PASTED.matcher(value).find()) {
+      throw error(path, line, "the value has a curly quote or an invisible character; remove it");
+    }
+    String directory = Matcher.quoteReplacement(String.valueOf(path.toAbsolutePath().getParent()));
+    return new Entry(line, name, CONFIG_DIR.matcher(value).replaceFirst("$1" + directory));
   }
 
-  private DecodedText decode() throws CommandException {
-    try {
-      return DecodedText.of(Files.readAllBytes(path));
-    } catch (IOException e) {
-      throw CommandException.usage("cannot read configuration file " + path + ": " + reason(e));
-    }
-  }
-
-  private static String reason(IOException failure) {
-    return switch (failure) {
-      case NoSuchFileException _ -> "no such file";
-      case AccessDeniedException _ -> "permission denied";
-      default -> String.valueOf(failure.getMessage());
-    };
-  }
-
-  /// Whether the line continues on the next line. A trailing backslash in a Windows path does not
-  /// count.
-  private static boolean isContinued(String line) {
-    int backslashes = 0;
-    while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
-      backslashes++;
-    }
-    Matcher parts = NAME_AND_VALUE.matcher(line);
-    return backslashes % 2 == 1
-        && parts.matches()
-        && !SettingValue.WINDOWS_PATH.matcher(parts.group(2)).matches();
-  }
-
-  private void parseLine(int number, String line, boolean isEncodingGuessed)
-      throws CommandException {
-    Matcher parts = NAME_AND_VALUE.matcher(line);
-    if (!parts.matches()) {
-      throw new IllegalStateException("line does not match the catch-all pattern: " + line);
-    }
-    String typed = parts.group(1);
-    @Nullable String name = names.get(normalize(typed).replaceFirst("^evenkeel", ""));
-    if (name == null) {
-      throw CommandException.usage(
-          location(number)
-              + ": unknown setting '"
-              + typed
-              + "' (valid settings: "
-              + String.join(", ", names.values())
-              + ")");
-    }
-    if (isEncodingGuessed) {
-      requireAscii(number, name, parts.group(2));
-    }
-    Entry entry = new Entry(number, typed, withDirectory(value(number, name, parts.group(2))));
-    @Nullable Entry before = found.put(name, entry);
-    if (before != null && !before.name().equals(typed) && !before.value().equals(entry.value())) {
-      throw CommandException.usage(
-          location(number)
-              + ": "
-              + typed
-              + " conflicts with "
-              + before.name()
-              + " on line "
-              + before.line()
-              + "; remove one of them");
-    }
-  }
-
-  private String withDirectory(String value) {
-    String directory = String.valueOf(path.toAbsolutePath().getParent());
-    return CONFIG_DIR.matcher(value).replaceFirst("$1" + Matcher.quoteReplacement(directory));
-  }
-
-  private void requireAscii(int number, String name, String value) throws CommandException {
-    if (NON_ASCII.matcher(value).find()) {
-      String escaped =
-          NON_ASCII
-              .matcher(value)
-              .replaceAll(letter ->
-                  String.format(Locale.ROOT, "\\\\u%04x", (int) letter.group().charAt(0)));
-      throw CommandException.usage(
-          location(number)
-              + ": the file is not UTF-8, so non-ASCII characters are ambiguous; save it as UTF-8,"
-              + " or write "
-              + name
-              + "="
-              + escaped);
-    }
-  }
-
-  private String value(int number, String name, String raw) throws CommandException {
-    Matcher quoted = QUOTED.matcher(raw);
-    String value = raw;
-    if (quoted.matches()) {
-      value = raw.substring(1, raw.length() - 1);
-    } else {
-      Matcher comment = TRAILING_COMMENT.matcher(raw);
-      if (comment.matches()) {
-        throw CommandException.usage(
-            location(number)
-                + ": a comment must be on its own line; write "
-                + name
-                + "="
-                + comment.group(1));
-      }
-    }
-    return SettingValue.WINDOWS_PATH.matcher(value).matches()
-        ? value
-        : unescaped(number, name, value);
-  }
-
-  private String unescaped(int number, String name, String value) throws CommandException {
-    Matcher escape = ESCAPE.matcher(value);
-    StringBuilder plain = new StringBuilder();
-    while (escape.find()) {
-      @Nullable String code = escape.group(1);
-      if (code == null && !ESCAPED.contains(escape.group(2))) {
-        throw CommandException.usage(
-            location(number)
-                + ": a backslash starts an escape sequence; write "
-                + name
-                + "="
-                + value.replaceAll("\\\\+", "/"));
-      }
-      String letter =
-          code == null ? escape.group(2) : Character.toString(Integer.parseInt(code, 16));
-      escape.appendReplacement(plain, Matcher.quoteReplacement(letter));
-    }
-    return escape.appendTail(plain).toString();
-  }
-
-  private String location(int line) {
-    return path + ", line " + line;
-  }
-
-  private static String withoutBlanks(String line) {
-    return BLANKS.matcher(line).replaceAll("");
+  private static CommandException error(Path path, int line, String reason) {
+    return CommandException.usage(path + ", line " + line + ": " + reason);
   }
 
   private static String normalize(String name) {
-    return name.replaceAll("[^\\p{L}]", "").toLowerCase(Locale.ROOT);
+    return name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
   }
 }

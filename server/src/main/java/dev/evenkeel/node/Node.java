@@ -1,11 +1,15 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.config.CapacitySettings;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.RepairSettings;
+import dev.evenkeel.config.SecuritySettings;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.ServerTls;
-import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.control.status.HealthMonitor;
@@ -45,10 +49,10 @@ import dev.evenkeel.node.wiring.ArchiveWiring;
 import dev.evenkeel.node.wiring.Buckets;
 import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.node.wiring.GlobalWiring;
-import dev.evenkeel.node.wiring.LiveOptions;
 import dev.evenkeel.node.wiring.LiveSettings;
 import dev.evenkeel.node.wiring.MonitoringWiring;
 import dev.evenkeel.node.wiring.NodeEncryption;
+import dev.evenkeel.node.wiring.SettingsWiring;
 import dev.evenkeel.node.wiring.TriggerWiring;
 import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.environment.Clock;
@@ -147,11 +151,11 @@ final class Node implements LocalRegions.Node {
     this.resettable = resettable;
     this.neighbours = neighbours;
     this.settings = settings;
-    this.live = new LiveSettings(settings.shown());
-    this.storage = LiveOptions.storage(live, ArchiveWiring.storage(settings));
+    this.live = new LiveSettings(settings);
+    this.storage = SettingsWiring.storage(live, ArchiveWiring.storage(settings));
 
-    this.receivers = MonitoringWiring.receivers(settings, live);
-    LiveOptions.compareLocal(live, settings, encryption);
+    this.receivers = MonitoringWiring.receivers(live);
+    live.compareLocal(encryption);
   }
 
   /// Opens all components and returns once the node serves requests.
@@ -170,7 +174,7 @@ final class Node implements LocalRegions.Node {
     AutoCloseable flushLog = Logs::flush;
     node.lifecycle.add(flushLog);
     stoppable.accept(node::close);
-    if (settings.testing().hasShortRetention()) {
+    if (settings.get(TestSettings.SHORT_RETENTION)) {
       LOGGER.log(
           System.Logger.Level.WARNING,
           "--short-retention is for tests only: stream records, recovery history and final backups are deleted after "
@@ -412,7 +416,7 @@ final class Node implements LocalRegions.Node {
     fleet = database.fleet();
     globalTables = database.globalTables();
     identities = database.iam();
-    if (settings.member() == null && !settings.keepsVersion()) {
+    if (settings.member() == null && !settings.get(ServerSettings.KEEP_VERSION)) {
       finalizeUpgrade(database);
     }
     return database;
@@ -446,7 +450,7 @@ final class Node implements LocalRegions.Node {
         status,
         monitor,
         database,
-        settings.access().isMonitoringPrivate(),
+        settings.get(SecuritySettings.PRIVATE_MONITORING),
         resettable != null,
         stopped,
         this::needsSignature);
@@ -582,12 +586,8 @@ final class Node implements LocalRegions.Node {
         telemetry,
         ArchiveWiring.log(settings),
         storage,
-        settings.indexWait(),
-        settings.partitions(),
-        settings.partitionBytesMax(),
-        settings.shardLifetime(),
-        settings.ttlDelay(),
-        settings.capacity(),
+        settings.get(CapacitySettings.INDEX_WAIT),
+        settings.get(CapacitySettings.CAPACITY),
         archive == null
             ? null
             : ArchiveWiring.options(
@@ -597,21 +597,20 @@ final class Node implements LocalRegions.Node {
                 encryption.openSources(lifecycle)),
         encryption.status(encrypted),
         opened.affiliation(),
-        settings.tablesMax(),
         new ScrubOptions(
-            settings.scrubInterval(),
-            settings.scrubbedPerSecond(),
-            settings.isConfigured(SettingKeys.SCRUB_MAX),
+            settings.get(RepairSettings.SCRUB_INTERVAL),
+            settings.get(RepairSettings.SCRUB_MAX),
+            settings.isConfigured(RepairSettings.SCRUB_MAX),
             ScrubOptions.POLL_INTERVAL),
         opened.repairs(),
-        MonitoringWiring.options(settings, receivers),
+        MonitoringWiring.options(live, receivers, Logs.THRESHOLD),
         iam,
         globalOptions(agreedTime(opened)),
         triggers,
         VectorMemory.Limits.of(RealEnvironment.heap().vectors().capacity()),
         CrashGuard.PAUSES,
         testSession(),
-        settings.testing().isLikeAws(),
+        settings.get(TestSettings.LIKE_AWS),
         live);
   }
 
@@ -622,7 +621,7 @@ final class Node implements LocalRegions.Node {
   private GlobalWiring.Options globalOptions(Clock time) {
     HttpPeerTransport transport =
         lifecycle.add(new HttpPeerTransport(() -> Instant.ofEpochMilli(time.wallMillis())));
-    SendOptions sending = SendOptions.ofScrubRate(settings.scrubbedPerSecond());
+    SendOptions sending = SendOptions.ofScrubRate(settings.get(RepairSettings.SCRUB_MAX));
     return neighbours == null
         ? new GlobalWiring.Options(transport, GlobalTables.Timing.DEFAULT, sending, null)
         : new GlobalWiring.Options(
@@ -661,9 +660,9 @@ final class Node implements LocalRegions.Node {
     HttpOptions options = HttpOptions.of(bind, settings.region());
     return options
         .withTls(tls)
-        .withRootStatus(settings.testing().rootStatus())
-        .withOrigins(new AllowedOrigins(settings.corsOrigins()))
-        .withProxies(new TrustedProxies(settings.access().transport().proxySecrets()))
+        .withRootStatus(settings.get(TestSettings.ROOT_STATUS))
+        .withOrigins(new AllowedOrigins(settings.get(SecuritySettings.CORS_ORIGIN)))
+        .withProxies(new TrustedProxies(settings.secrets().ofProxies()))
         .withLimits(FileDescriptorLimit.fit(options.limits()))
         .withTimeouts(options.timeouts().withDrain(DRAIN_TIMEOUT));
   }

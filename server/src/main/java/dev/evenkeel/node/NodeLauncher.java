@@ -2,7 +2,9 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
@@ -48,7 +50,7 @@ public final class NodeLauncher implements Launcher {
     RecentLogs.install();
     AesGcm.warnIfAffected();
     InetAddress address = resolve(settings.bind());
-    return settings.testing().hasControls()
+    return settings.get(TestSettings.TEST_CONTROLS)
         ? ResettableServer.open(
             settings, (own, server, stop) -> openNodes(own, address, server, stop), stoppable)
         : openNodes(settings, address, null, stoppable);
@@ -61,7 +63,7 @@ public final class NodeLauncher implements Launcher {
   }
 
   private static void configureLogs(Settings settings) {
-    Logs.toStandardError(new JsonLines(), settings.monitoring().logLevel());
+    Logs.toStandardError(new JsonLines(), settings.get(MonitoringSettings.LOG_LEVEL));
     // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
     // library.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.SecuritySettings;
 import dev.evenkeel.config.ServerTls;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -68,7 +69,7 @@ final class StartCheck {
     for (Settings region : stored) {
       check.run(() -> DirectoryStart.check(region));
     }
-    @Nullable Path auditLog = settings.access().auditLog();
+    @Nullable Path auditLog = settings.find(SecuritySettings.AUDIT_LOG);
     if (auditLog != null) {
       check.run(() -> AccessWiring.checkAuditLog(auditLog));
     }

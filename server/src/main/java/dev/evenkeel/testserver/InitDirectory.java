@@ -1,7 +1,9 @@
 package dev.evenkeel.testserver;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.IntegrationSettings;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
@@ -37,7 +39,7 @@ public final class InitDirectory {
       } catch (ApiException e) {
         throw CommandException.failure(String.valueOf(e.getMessage()));
       }
-    } else if (!settings.testing().init().isEmpty()) {
+    } else if (!settings.get(TestSettings.INIT).isEmpty()) {
       loadFiles(settings, database, session == null ? _ -> {} : session::onInitWarning);
     }
   }
@@ -79,13 +81,13 @@ public final class InitDirectory {
     Project.Options options =
         new Project.Options(
             settings.region(),
-            settings.testing().initValues(),
-            settings.functions().urls().keySet(),
+            settings.get(TestSettings.INIT_VALUES),
+            settings.get(IntegrationSettings.FUNCTIONS).keySet(),
             note -> LOGGER.log(System.Logger.Level.INFO, note),
             warnings.andThen(warning -> LOGGER.log(System.Logger.Level.WARNING, warning)));
     try {
       InitialTables.load(
-          settings.testing().init(),
+          settings.get(TestSettings.INIT),
           options,
           (operation, request) -> call(database, operation, request),
           settings.usesDisk());

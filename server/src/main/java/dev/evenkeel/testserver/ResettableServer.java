@@ -1,7 +1,9 @@
 package dev.evenkeel.testserver;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Dispatcher;
@@ -87,7 +89,7 @@ public final class ResettableServer implements Launcher.Running {
     this.opener = opener;
     this.borrowed = first == null ? null : first.region().endpoint;
     this.initWarnings = first == null ? ConcurrentHashMap.newKeySet() : first.initWarnings;
-    int databasesMax = settings.testing().isolatedDatabases();
+    int databasesMax = settings.get(TestSettings.ISOLATED_DATABASES);
     this.isolated =
         databasesMax == 0 || borrowed != null
             ? null
@@ -101,7 +103,9 @@ public final class ResettableServer implements Launcher.Running {
 
   private ResettableServer openIsolated(String region, Consumer<Runnable> stoppable)
       throws CommandException {
-    return open(new ResettableServer(settings.ofIsolated(region), opener, this), stoppable);
+    return open(
+        new ResettableServer(settings.with(ServerSettings.REGION, region), opener, this),
+        stoppable);
   }
 
   private static ResettableServer open(ResettableServer server, Consumer<Runnable> stoppable)

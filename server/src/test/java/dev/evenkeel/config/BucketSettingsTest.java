@@ -57,7 +57,7 @@ class BucketSettingsTest {
             "restore-sources=near=s3://one/a,far=s3://two/b?region=eu-west-1&profile=standby&endpoint=https://far:9000",
             "restore-sources-endpoint=https://near");
 
-    assertThat(settings.protection().sources())
+    assertThat(settings.get(BackupSettings.RESTORE_SOURCES))
         .isEqualTo(
             Map.of(
                 "near",

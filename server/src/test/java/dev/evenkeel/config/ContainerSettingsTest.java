@@ -19,11 +19,10 @@ class ContainerSettingsTest {
   void secretFileIsStrippedAndNeverPrinted(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("secret"), "0123456789abcdef\n");
     Settings settings =
-        SettingsReader.ofFlags(
-                Map.of("initial-key-id", "first", "initial-key-secret-file", file.toString()))
-            .read();
-    assertThat(settings.access().initialKey())
-        .isEqualTo(new AccessSettings.InitialKey("first", "0123456789abcdef"));
+        SettingsReader.readFlags(
+            Map.of("initial-key-id", "first", "initial-key-secret-file", file.toString()));
+    assertThat(settings.secrets().initialKey())
+        .isEqualTo(new SecuritySettings.InitialKey("first", "0123456789abcdef"));
     assertThat(settings.toString()).doesNotContain("0123456789abcdef");
   }
 
@@ -34,13 +33,12 @@ class ContainerSettingsTest {
             "EVENKEEL_INITIAL_KEY_SECRET", "0123456789abcdef",
             "EVENKEEL_ALARM_WEBHOOK", "https://user:s@host");
     Settings settings =
-        SettingsReader.open(
-                Map.of("initial-key-id", "first", "alertmanager", "http://host/a@b"), variables)
-            .read();
-    assertThat(settings.access().initialKey())
-        .isEqualTo(new AccessSettings.InitialKey("first", "0123456789abcdef"));
+        SettingsReader.read(
+            Map.of("initial-key-id", "first", "alertmanager", "http://host/a@b"), variables);
+    assertThat(settings.secrets().initialKey())
+        .isEqualTo(new SecuritySettings.InitialKey("first", "0123456789abcdef"));
     Map<String, String> both = Map.of("initial-key-id", "first", "initial-key-secret-file", "f");
-    assertThatThrownBy(SettingsReader.open(both, variables)::read)
+    assertThatThrownBy(() -> SettingsReader.read(both, variables))
         .hasMessageContaining("requires either");
   }
 
@@ -64,18 +62,19 @@ class ContainerSettingsTest {
           stop-wait=1m                                         | multi-node cluster
           """)
   void rejectsInvalidCombinations(String flags, String message) {
-    SettingsReader reader =
-        SettingsReader.ofFlags(
-            Stream.of(flags.split(" "))
-                .map(flag -> flag.split("=", 2))
-                .collect(Collectors.toMap(flag -> flag[0], flag -> flag[1])));
-    assertThatThrownBy(
-            () -> {
-              reader.read();
-              reader.supervision();
-            })
+    Map<String, String> parsed =
+        Stream.of(flags.split(" "))
+            .map(flag -> flag.split("=", 2))
+            .collect(Collectors.toMap(flag -> flag[0], flag -> flag[1]));
+    assertThatThrownBy(() -> ServerSettings.stopWait(SettingsReader.readFlags(parsed)))
         .isInstanceOf(CommandException.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void commandsInANodesContainerAcceptItsStopWait() throws Exception {
+    Settings settings = SettingsReader.read(Map.of(), Map.of("EVENKEEL_STOP_WAIT", "60s"));
+    assertThat(settings.get(ServerSettings.STOP_WAIT)).hasMinutes(1);
   }
 
   @ParameterizedTest
@@ -87,8 +86,8 @@ class ContainerSettingsTest {
   })
   void clientUrlAcceptsAnyPodAddress(String address, String host) throws Exception {
     Settings settings =
-        SettingsReader.ofFlags(Map.of("client-url", "https://" + address + ":8000")).read();
+        SettingsReader.readFlags(Map.of("client-url", "https://" + address + ":8000"));
 
-    assertThat(settings.monitoring().clientUrl()).hasHost(host).hasPort(8000);
+    assertThat(settings.find(MonitoringSettings.CLIENT_URL)).hasHost(host).hasPort(8000);
   }
 }

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Verifies that the configuration reference matches [SettingKeys].
+/// Verifies that the configuration reference matches [SettingTopic].
 class DocumentedSettingsTest {
   private static final Path PAGE = Path.of("../docs/reference/configuration.md");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\| ([^|]+) \\|");
@@ -30,22 +32,37 @@ class DocumentedSettingsTest {
   void everySettingHasExactlyOneRow() throws IOException {
     assertThat(rows().stream().map(Row::name))
         .containsExactlyInAnyOrderElementsOf(
-            SettingKeys.all().stream().map(SettingKey::name).toList());
+            SettingTopic.allKeys().stream().map(SettingKey::name).toList());
   }
 
   @Test
   void literalDefaultsMatch() throws IOException {
     List<Row> rows = rows();
-    for (SettingKey<?> key : SettingKeys.all()) {
+    for (SettingKey<?> key : SettingTopic.allKeys()) {
       // These defaults depend on the machine, so the page cannot state them as literals.
       boolean isPerCpu =
-          List.of(SettingKeys.COPY_MAX, SettingKeys.SCRUB_MAX, SettingKeys.BACKUP_MAX)
+          List.of(RepairSettings.COPY_MAX, RepairSettings.SCRUB_MAX, BackupSettings.BACKUP_MAX)
               .contains(key);
       String expected = isPerCpu ? "" : key.defaultValue();
       assertThat(rows.stream().filter(row -> row.name().equals(key.name())).map(Row::literal))
           .as(key.name())
           .containsOnly(expected);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Cluster, CLUSTER", "Local, COMPARED"})
+  void scopesMatch(String row, SettingKey.Scope scope) throws IOException {
+    String names =
+        Files.readAllLines(PAGE).stream()
+            .filter(line -> line.startsWith("| " + row + " |"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(SettingTopic.allKeys())
+        .allSatisfy(key ->
+            assertThat(names.contains("`" + key.name() + "`"))
+                .as(key.name())
+                .isEqualTo(key.scope() == scope));
   }
 
   private static List<Row> rows() throws IOException {

@@ -15,31 +15,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests that configuration files are parsed in many spellings and encodings.
+/// Tests the spellings that a configuration file may use, and those that would be misread.
 class SettingsFileTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void everyEncodingIsRead(String encoding) throws Exception {
-    String text = "# Größe\r\nport=8123\r\ndata-dir=/srv/Müller\r\n";
-    for (String mark : new String[] {"", "\uFEFF"}) {
-      Settings settings = read((mark + text).getBytes(Charset.forName(encoding)));
-      assertThat(settings.port()).isEqualTo(8123);
-      assertThat(settings.dataDirectory()).isEqualTo(Path.of("/srv/Müller"));
-    }
+  @ValueSource(strings = {"", "\uFEFF"})
+  void utf8IsReadWithOrWithoutAByteOrderMark(String mark) throws Exception {
+    Settings settings = read(mark + "port=8123\r\n# Größe\r\ndata-dir=/srv/Müller\r\n");
+    assertThat(settings.port()).isEqualTo(8123);
+    assertThat(settings.dataDirectory()).isEqualTo(Path.of("/srv/Müller"));
   }
 
-  @Test
-  void commentsMayBeInAnyEncoding() throws Exception {
-    Charset windows = Charset.forName("windows-1252");
-    assertThat(read("# Größe: 1 €\nport=8123".getBytes(windows)).port()).isEqualTo(8123);
+  @ParameterizedTest
+  @CsvSource({"UTF-16, 1", "UTF-16LE, 1", "UTF-16BE, 1", "windows-1252, 2"})
+  void otherEncodingsAreRejected(String encoding, int line) {
     assertRejected(
-        "port=1\ndata-dir=/srv/Müller".getBytes(windows),
-        ", line 2: the file is not UTF-8, so non-ASCII characters are ambiguous; save it as UTF-8,"
-            + " or write data-dir=/srv/M\\u00fcller");
-    assertThat(read("data-dir=/srv/M\\u00fcller").dataDirectory())
-        .isEqualTo(Path.of("/srv/Müller"));
+        "port=1\ndata-dir=/srv/Müller".getBytes(Charset.forName(encoding)),
+        ", line " + line + ": invalid UTF-8; convert it to UTF-8");
   }
 
   @ParameterizedTest
@@ -53,13 +46,12 @@ class SettingsFileTest {
         "--data-dir /srv/a b",
         "data-dir=\"/srv/a b\"",
         "data-dir='/srv/a b'",
-        "data-dir=\u201C/srv/a b\u201D",
-        "data-dir=/srv/a b \t\u00A0",
-        "\u00A0data-dir=/srv/a\\ b",
+        "data-dir=/srv/a b \t",
+        " data-dir=/srv/a\\ b",
         "data-dir=/srv/a\\u0020b",
         "data-dir=/srv/\\\n   a b",
         "data-dir=/srv/\\ \r\n   a b",
-        "! remark\r; remark\r// remark\r\rdata-dir=/srv/a b",
+        "! remark\r# C:\\\r\rdata-dir=/srv/a b",
       })
   void everySpellingIsRead(String text) throws Exception {
     assertThat(read(text).dataDirectory()).isEqualTo(Path.of("/srv/a b"));
@@ -79,6 +71,8 @@ class SettingsFileTest {
     assertThat(read("bind=\\:\\:1").bind()).isEqualTo("::1");
     assertThat(read("data-dir=/srv/a\\\\b").dataDirectory()).isEqualTo(Path.of("/srv/a\\b"));
     assertThat(read("data-dir=/srv/C\\#\\ 1").dataDirectory()).isEqualTo(Path.of("/srv/C# 1"));
+    assertThat(read("data-dir=\"/srv/a # b\"").dataDirectory()).isEqualTo(Path.of("/srv/a # b"));
+    assertThat(read("data-dir=\\\"a\\\"").dataDirectory()).isEqualTo(Path.of("\"a\""));
   }
 
   @ParameterizedTest
@@ -86,14 +80,20 @@ class SettingsFileTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "data-dir=C:\\evenkeel\\data\\  | under WSL, use /mnt/c/evenkeel/data/",
-        "data-dir=\"D:\\\"              | under WSL, use /mnt/d/",
+        "data-dir=C:\\evenkeel\\data\\  | line 2: a backslash starts an escape sequence; write / in a path",
+        "data-dir=\"D:\\\"              | line 2: a backslash starts",
+        "data-dir=D:\\                  | line 2: a backslash starts",
+        "data-dir=\\\\server\\share     | line 2: a backslash starts",
+        "data-dir=data\\new             | line 2: a backslash starts",
+        "data-dir=data\\users           | line 2: a backslash starts",
         "data-dir=C:\\\\evenkeel        | under WSL, use /mnt/c/evenkeel",
         "data-dir=C:/evenkeel           | under WSL, use /mnt/c/evenkeel",
-        "data-dir=\\\\server\\share     | '\\\\server\\share' is not a valid path on this system",
-        "data-dir=data\\new             | write data-dir=data/new",
-        "data-dir=/srv/x # the data     | a comment must be on its own line; write data-dir=/srv/x",
-        "region=\"eu\" # ours           | a comment must be on its own line; write region=\"eu\"",
+        "data-dir=/srv/x # the data     | line 2: a comment must be on its own line",
+        "region=\"eu\" # ours           | line 2: a comment must be on its own line",
+        "data-dir=\u201C/srv/a\u201D    | line 2: the value has a curly quote",
+        "data-dir=/srv/a\u00A0          | or an invisible character; remove it",
+        ";in-memory=true                | line 2: unknown setting ';in-memory'",
+        "//in-memory=true               | line 2: unknown setting '//in-memory'",
         "port=8000 the port             | port in FILE, line 2: '8000 the port' is not a number",
         "port=                          | port in FILE, line 2: '' is not a number",
         "[server]                       | line 2: unknown setting '[server]' (valid settings: port,",
@@ -127,7 +127,7 @@ class SettingsFileTest {
   }
 
   private static Settings readAt(Path path) throws CommandException {
-    return SettingsReader.open(Map.of("config", path.toString()), Map.of()).read();
+    return SettingsReader.read(Map.of("config", path.toString()), Map.of());
   }
 
   private Path file() {

@@ -12,7 +12,7 @@ public final class SettingsFixture {
 
   /// Returns the default settings with a free port, overridden by settings such as `zones=1`.
   public static Settings of(Path dataDirectory, String... overrides) {
-    List<String> names = SettingKeys.all().stream().map(SettingKey::name).toList();
+    List<String> names = SettingTopic.allKeys().stream().map(SettingKey::name).toList();
     Map<String, String> flags =
         new HashMap<>(Map.of("port", "0", "data-dir", dataDirectory.toString()));
     Map<String, String> variables = new HashMap<>();
@@ -23,13 +23,13 @@ public final class SettingsFixture {
       }
       // A flag cannot hold a secret.
       if (override.matches("initial-key-secret=.*|.*://[^/]*@.*")) {
-        variables.put(SettingKeys.all().get(names.indexOf(parts[0])).variable(), parts[1]);
+        variables.put(SettingTopic.allKeys().get(names.indexOf(parts[0])).variable(), parts[1]);
       } else {
         flags.put(parts[0], parts[1]);
       }
     }
     try {
-      return SettingsReader.open(flags, variables).read();
+      return SettingsReader.read(flags, variables);
     } catch (CommandException e) {
       throw new IllegalArgumentException(e);
     }

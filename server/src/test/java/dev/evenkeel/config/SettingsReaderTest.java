@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.platform.encryption.KeySource;
 import dev.evenkeel.platform.telemetry.LogLevel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,67 +26,63 @@ class SettingsReaderTest {
 
   @Test
   void defaultsSuitLocalDevelopment() throws CommandException {
-    assertThat(read(Map.of(), Map.of()))
-        .isEqualTo(
-            new Settings(
-                "127.0.0.1",
-                8000,
-                Path.of("evenkeel-data"),
-                false,
-                "local",
-                3,
-                Duration.ofMillis(100),
-                1,
-                10L << 30,
-                (4L << 20) * Runtime.getRuntime().availableProcessors(),
-                Duration.ofMinutes(10),
-                null,
-                Duration.ZERO,
-                CapacityMode.AS_FOUNDED,
-                new ArchiveLocation.Directory(Path.of("evenkeel-data", "archive").toAbsolutePath()),
-                new ArchiveLimits(
-                    0,
-                    10L << 30,
-                    false,
-                    Duration.ofSeconds(5),
-                    Duration.ofDays(1),
-                    (4L << 20) * Runtime.getRuntime().availableProcessors(),
-                    ""),
-                new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
-                new FunctionSettings(
-                    Map.of(),
-                    Duration.ofMinutes(1),
-                    64,
-                    ServiceSettings.NONE,
-                    ServiceSettings.NONE),
-                null,
-                null,
-                SiteSettings.NONE,
-                Set.of(),
-                false,
-                2_500,
-                Duration.ofDays(1),
-                (4L << 20) * Runtime.getRuntime().availableProcessors(),
-                new MonitoringSettings(
-                    99.99 / 100,
-                    Duration.ofMillis(500),
-                    Duration.ofDays(35),
-                    100,
-                    true,
-                    null,
-                    List.of(),
-                    true,
-                    null,
-                    List.of(),
-                    null,
-                    null,
-                    Duration.ofMillis(100),
-                    LogLevel.INFO),
-                new AccessSettings(false, null, null, false, null, TransportSettings.DEFAULT),
-                ProtectionSettings.NONE,
-                new TestSettings(List.of(), Map.of(), false, 200, false, false, 0),
-                List.of(),
-                Map.of()));
+    Settings settings = read(Map.of(), Map.of());
+    Path data = Path.of("evenkeel-data");
+    long rate = (4L << 20) * Runtime.getRuntime().availableProcessors();
+    Map<SettingKey<?>, Object> defaults =
+        Map.ofEntries(
+            Map.entry(ServerSettings.BIND, "127.0.0.1"),
+            Map.entry(ServerSettings.PORT, 8000),
+            Map.entry(ServerSettings.DATA_DIR, data),
+            Map.entry(ServerSettings.REGION, "local"),
+            Map.entry(ServerSettings.STOP_WAIT, Duration.ZERO),
+            Map.entry(NodeSettings.ZONES, 3),
+            Map.entry(NodeSettings.ROLES, MemberSettings.Roles.ALL),
+            Map.entry(NodeSettings.ZONE_ROUND_TRIP, Duration.ZERO),
+            Map.entry(CapacitySettings.INDEX_WAIT, Duration.ofMillis(100)),
+            Map.entry(CapacitySettings.PARTITIONS, 1),
+            Map.entry(CapacitySettings.PARTITION_MAX, 10L << 30),
+            Map.entry(CapacitySettings.TTL_DELAY, Duration.ZERO),
+            Map.entry(CapacitySettings.CAPACITY, CapacityMode.AS_FOUNDED),
+            Map.entry(CapacitySettings.TABLES_MAX, 2_500),
+            Map.entry(RepairSettings.COPY_MAX, rate),
+            Map.entry(RepairSettings.REBUILD_AFTER, Duration.ofMinutes(10)),
+            Map.entry(RepairSettings.SCRUB_INTERVAL, Duration.ofDays(1)),
+            Map.entry(RepairSettings.SCRUB_MAX, rate),
+            Map.entry(
+                BackupSettings.ARCHIVE,
+                new ArchiveLocation.Directory(data.resolve("archive").toAbsolutePath())),
+            Map.entry(BackupSettings.ARCHIVE_MAX, 0L),
+            Map.entry(BackupSettings.ARCHIVE_BACKLOG_MAX, 10L << 30),
+            Map.entry(BackupSettings.ARCHIVE_INTERVAL, Duration.ofSeconds(5)),
+            Map.entry(BackupSettings.ARCHIVE_COMPARED, Duration.ofDays(1)),
+            Map.entry(BackupSettings.BACKUP_MAX, rate),
+            Map.entry(BackupSettings.PREVIOUS_ARCHIVE, ""),
+            Map.entry(BackupSettings.RESTORE_SOURCES_KEYS, new KeySource.None()),
+            Map.entry(EncryptionSettings.ENCRYPTION_KEYS, new KeySource.None()),
+            Map.entry(IntegrationSettings.FUNCTION_TIMEOUT, Duration.ofMinutes(1)),
+            Map.entry(IntegrationSettings.FUNCTION_CONCURRENCY, 64),
+            Map.entry(MonitoringSettings.AVAILABILITY_TARGET, 99.99 / 100),
+            Map.entry(MonitoringSettings.LATENCY_TARGET, Duration.ofMillis(500)),
+            Map.entry(MonitoringSettings.AVAILABILITY_DAYS, Duration.ofDays(35)),
+            Map.entry(MonitoringSettings.METRICS_TABLES_MAX, 100),
+            Map.entry(MonitoringSettings.SLOW_REQUEST, Duration.ofMillis(100)),
+            Map.entry(MonitoringSettings.LOG_LEVEL, LogLevel.INFO),
+            Map.entry(TestSettings.ROOT_STATUS, 200),
+            Map.entry(TestSettings.ISOLATED_DATABASES, 0));
+    for (SettingKey<?> key : SettingTopic.allKeys()) {
+      Object value = settings.find(key);
+      if (defaults.containsKey(key)) {
+        assertThat(value).as(key.name()).isEqualTo(defaults.get(key));
+      } else if (value != null) {
+        assertThat(value).as(key.name()).isIn(false, List.of(), Set.of(), Map.of());
+      }
+    }
+    assertThat(settings.buckets())
+        .isEqualTo(new BucketSettings(Map.of(), data.resolve("buckets").toAbsolutePath()));
+    assertThat(settings.secrets()).isEqualTo(new SecuritySettings.Secrets(null, null, List.of()));
+    assertThat(settings.member()).isNull();
+    assertThat(settings.shown()).isEmpty();
   }
 
   @Test
@@ -137,11 +134,15 @@ class SettingsReaderTest {
   @Test
   void indexWaitAppliesOnlyToSingleProcessClusters() throws Exception {
     Map<String, String> shared = Map.of("node", "1", "nodes", "1=a@h:1,2=b@h:2");
-    assertThat(read(Map.of(), Map.of()).indexWait()).hasMillis(100);
-    assertThat(read(Map.of("index-wait", "0"), Map.of()).indexWait()).isZero();
-    assertThat(read(Map.of(), Map.of("EVENKEEL_INDEX_WAIT", "7")).indexWait()).hasMillis(7);
-    assertThat(read(shared, Map.of()).indexWait()).isZero();
-    assertThat(read(Map.of("node", "1", "nodes", "1=a@h:1"), Map.of()).indexWait()).hasMillis(100);
+    assertThat(read(Map.of(), Map.of()).get(CapacitySettings.INDEX_WAIT)).hasMillis(100);
+    assertThat(read(Map.of("index-wait", "0"), Map.of()).get(CapacitySettings.INDEX_WAIT)).isZero();
+    assertThat(read(Map.of(), Map.of("EVENKEEL_INDEX_WAIT", "7")).get(CapacitySettings.INDEX_WAIT))
+        .hasMillis(7);
+    assertThat(read(shared, Map.of()).get(CapacitySettings.INDEX_WAIT)).isZero();
+    assertThat(
+            read(Map.of("node", "1", "nodes", "1=a@h:1"), Map.of())
+                .get(CapacitySettings.INDEX_WAIT))
+        .hasMillis(100);
     assertRejected(
         shared,
         Map.of("EVENKEEL_INDEX_WAIT", "7"),
@@ -151,13 +152,14 @@ class SettingsReaderTest {
 
   @Test
   void parsesSizesWithUnits() throws Exception {
-    assertThat(read(Map.of(), Map.of()).partitionBytesMax()).isEqualTo(10L << 30);
+    assertThat(read(Map.of(), Map.of()).get(CapacitySettings.PARTITION_MAX)).isEqualTo(10L << 30);
     for (String size : List.of("2GB", "2 gb", "2g", "2048MiB", "2147483648")) {
-      assertThat(read(Map.of("partition-max", size), Map.of()).partitionBytesMax())
+      assertThat(read(Map.of("partition-max", size), Map.of()).get(CapacitySettings.PARTITION_MAX))
           .as(size)
           .isEqualTo(2L << 30);
     }
-    assertThat(read(Map.of("partition-max", "0"), Map.of()).partitionBytesMax()).isZero();
+    assertThat(read(Map.of("partition-max", "0"), Map.of()).get(CapacitySettings.PARTITION_MAX))
+        .isZero();
     assertRejected(
         Map.of("partition-max", "1.5GB"), Map.of(), "--partition-max: '1.5GB' is not a size");
     assertRejected(
@@ -168,9 +170,13 @@ class SettingsReaderTest {
 
   @Test
   void enforcedCapacityDefaultsToFourPartitions() throws Exception {
-    assertThat(read(Map.of("capacity", "enforce"), Map.of()).partitions()).isEqualTo(4);
-    assertThat(read(Map.of("capacity", "count"), Map.of()).partitions()).isOne();
-    assertThat(read(Map.of("capacity", "enforce", "partitions", "1"), Map.of()).partitions())
+    assertThat(read(Map.of("capacity", "enforce"), Map.of()).get(CapacitySettings.PARTITIONS))
+        .isEqualTo(4);
+    assertThat(read(Map.of("capacity", "count"), Map.of()).get(CapacitySettings.PARTITIONS))
+        .isOne();
+    assertThat(
+            read(Map.of("capacity", "enforce", "partitions", "1"), Map.of())
+                .get(CapacitySettings.PARTITIONS))
         .isOne();
   }
 
@@ -235,16 +241,15 @@ class SettingsReaderTest {
             "archive-full", "reject-writes",
             "archive-compared", "0",
             "backup-max", "3MB");
-    assertThat(read(flags, Map.of()).archiveLimits())
-        .isEqualTo(
-            new ArchiveLimits(
-                50L << 30, 2L << 30, true, Duration.ofSeconds(5), Duration.ZERO, 3 << 20, ""));
+    Settings settings = read(flags, Map.of());
+    assertThat(settings.get(BackupSettings.ARCHIVE_MAX)).isEqualTo(50L << 30);
+    assertThat(settings.get(BackupSettings.ARCHIVE_BACKLOG_MAX)).isEqualTo(2L << 30);
+    assertThat(settings.get(BackupSettings.ARCHIVE_FULL)).isTrue();
+    assertThat(settings.get(BackupSettings.ARCHIVE_COMPARED)).isZero();
+    assertThat(settings.get(BackupSettings.BACKUP_MAX)).isEqualTo(3 << 20);
     assertRejected(Map.of("archive-backlog-max", "10MB"), Map.of(), "must be at least 1 GB");
-    assertRejected(Map.of("archive-full", "wait"), Map.of(), "leave-gap or reject-writes");
-    assertThat(
-            read(Map.of("archive-full", "refuse-writes"), Map.of()).archiveLimits().rejectsWrites())
-        .as("older spelling")
-        .isTrue();
+    assertRejected(Map.of("archive-full", "refuse-writes"), Map.of(), "leave-gap or reject-writes");
+
     assertRejected(
         Map.of("archive", "s3://bucket", "archive-max", "1GB"),
         Map.of(),
@@ -283,7 +288,7 @@ class SettingsReaderTest {
         .containsExactly(
             InetSocketAddress.createUnresolved("db-1", 9001),
             InetSocketAddress.createUnresolved("10.0.0.2", 9002));
-    assertThat(read(flags, Map.of()).partitions()).isEqualTo(4);
+    assertThat(read(flags, Map.of()).get(CapacitySettings.PARTITIONS)).isEqualTo(4);
   }
 
   @Test
@@ -389,7 +394,7 @@ class SettingsReaderTest {
 
   private static Settings read(Map<String, String> flags, Map<String, String> variables)
       throws CommandException {
-    return SettingsReader.open(flags, variables).read();
+    return SettingsReader.read(flags, variables);
   }
 
   private static MemberSettings member(Map<String, String> flags, Map<String, String> variables)
@@ -408,23 +413,23 @@ class SettingsReaderTest {
   @Test
   void tildeIsExpandedInEveryPath() throws CommandException {
     Path home = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
-    SettingsReader reader =
-        SettingsReader.open(
+    Settings settings =
+        read(
             Map.of("data-dir", "~/data", "archive", "file:~/archive", "ready-file", "~/ready"),
             Map.of("EVENKEEL_CERT", "~/tls.pem", "EVENKEEL_KEY", "./~/key.pem"));
-    Settings settings = reader.read();
+
     assertThat(settings.dataDirectory()).isEqualTo(home.resolve("data"));
     assertThat(settings.archive())
         .isEqualTo(new ArchiveLocation.Directory(home.resolve("archive")));
     assertThat(settings.tls())
         .isEqualTo(new ServerTls(home.resolve("tls.pem"), Path.of("./~/key.pem")));
-    assertThat(reader.supervision().readyFile()).isEqualTo(home.resolve("ready"));
+    assertThat(settings.get(ServerSettings.READY_FILE)).isEqualTo(home.resolve("ready"));
   }
 
   @Test
   void pathThatOnlyAShellCanExpandIsRejected() {
     for (String path : new String[] {"~ada/data", "$HOME/data", "${HOME}/data", "%APPDATA%/data"}) {
-      assertThatThrownBy(() -> SettingsReader.open(Map.of("data-dir", path), Map.of()).read())
+      assertThatThrownBy(() -> SettingsReader.read(Map.of("data-dir", path), Map.of()))
           .hasMessageStartingWith("--data-dir: cannot expand '" + path + "'");
     }
   }
@@ -433,9 +438,10 @@ class SettingsReaderTest {
   void corsOriginsAreNormalized() throws CommandException {
     Map<String, String> variables =
         Map.of("EVENKEEL_CORS_ORIGIN", "HTTPS://App.test:443/, http://a.test:81");
-    assertThat(read(Map.of(), variables).corsOrigins())
+    assertThat(read(Map.of(), variables).get(SecuritySettings.CORS_ORIGIN))
         .containsOnly("https://app.test", "http://a.test:81");
-    assertThat(read(Map.of("cors-origin", "*"), variables).corsOrigins()).containsOnly("*");
+    assertThat(read(Map.of("cors-origin", "*"), variables).get(SecuritySettings.CORS_ORIGIN))
+        .containsOnly("*");
     for (String origin : List.of("app.test", "null", "https://*.test", "https://app.test/page")) {
       assertRejected(Map.of("cors-origin", origin), Map.of(), "invalid origin '" + origin + "'");
     }

@@ -9,17 +9,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SiteSettingsTest {
   private static Settings read(String roundTrip, String leaders) throws CommandException {
-    return SettingsReader.ofFlags(
-            Map.of(
-                "node",
-                "1",
-                "nodes",
-                "1=a@localhost:1,2=b@localhost:2,3=c@localhost:3",
-                "zone-round-trip",
-                roundTrip,
-                "leader-zones",
-                leaders))
-        .read();
+    return SettingsReader.readFlags(
+        Map.of(
+            "node",
+            "1",
+            "nodes",
+            "1=a@localhost:1,2=b@localhost:2,3=c@localhost:3",
+            "zone-round-trip",
+            roundTrip,
+            "leader-zones",
+            leaders));
   }
 
   @ParameterizedTest
@@ -27,9 +26,9 @@ class SiteSettingsTest {
   void limitsFollowTheRoundTrip(String roundTrip, int slowRequest, int target)
       throws CommandException {
     Settings settings = read(roundTrip, "b, a");
-    assertThat(settings.sites().leaderZones()).containsExactly("b", "a");
-    assertThat(settings.monitoring().slowRequest()).hasMillis(slowRequest);
-    assertThat(settings.monitoring().latencyTarget()).hasMillis(target);
+    assertThat(settings.get(NodeSettings.LEADER_ZONES)).containsExactly("b", "a");
+    assertThat(settings.get(MonitoringSettings.SLOW_REQUEST)).hasMillis(slowRequest);
+    assertThat(settings.get(MonitoringSettings.LATENCY_TARGET)).hasMillis(target);
   }
 
   @ParameterizedTest

@@ -1,6 +1,13 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.config.BackupSettings;
+import dev.evenkeel.config.CapacitySettings;
+import dev.evenkeel.config.MonitoringSettings;
+import dev.evenkeel.config.NodeSettings;
+import dev.evenkeel.config.RepairSettings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.control.status.EncryptionStatus;
@@ -8,7 +15,6 @@ import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionHealth;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.CapacityMode;
-import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.engine.rpc.Affiliation;
@@ -25,6 +31,7 @@ import dev.evenkeel.node.wiring.ArchiveWiring;
 import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.node.wiring.GlobalWiring;
 import dev.evenkeel.node.wiring.LiveSettings;
+import dev.evenkeel.node.wiring.MonitoringWiring;
 import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -44,6 +51,7 @@ import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.send.SendOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +67,8 @@ public final class DatabaseBuilder {
   /// Short, so that jobs make progress between the many crashes of a simulation.
   public static final Backoff CRASH_PAUSES = Backoff.ofMillis(100, 2_000);
 
+  private static final Settings DEFAULTS = SettingsFixture.of(Path.of("unused"));
+
   private Backoff crashPauses = CRASH_PAUSES;
 
   private final String region;
@@ -69,8 +79,8 @@ public final class DatabaseBuilder {
   private final Duration indexWait;
   private final long partitionBytesMax;
   private int partitions;
-  private @Nullable Duration shardLifetime;
-  private LiveSettings settings = new LiveSettings(Map.of());
+
+  private @Nullable LiveSettings settings;
   private AccessKeys keys = initialKeys();
   private Affiliation affiliation = Affiliation.inMemory();
   private CapacityMode capacity = CapacityMode.COUNT;
@@ -163,7 +173,6 @@ public final class DatabaseBuilder {
         100,
         true,
         () -> new AlarmReceivers(webhook, List.of()),
-        Duration.ofMillis(100),
         new LogThreshold(_ -> {}));
   }
 
@@ -226,17 +235,44 @@ public final class DatabaseBuilder {
     return this;
   }
 
-  public DatabaseBuilder withShardLifetime(@Nullable Duration lifetime) {
-    shardLifetime = lifetime;
-    return this;
-  }
-
   public DatabaseBuilder withCrashPauses(Backoff pauses) {
     crashPauses = pauses;
     return this;
   }
 
+  /// Returns the cluster settings whose own values are those of the given options. Tests need
+  /// values that no parser accepts.
+  public static LiveSettings settings(
+      StorageOptions storage,
+      int partitions,
+      long partitionBytesMax,
+      @Nullable Duration shardLifetime,
+      ScrubOptions scrub,
+      ArchiveOptions archive,
+      MonitoringOptions monitoring) {
+    return new LiveSettings(
+        DEFAULTS
+            .with(NodeSettings.LEADER_ZONES, storage.leaderZones().get())
+            .with(RepairSettings.REBUILD_AFTER, storage.rebuildAfter().get())
+            .with(RepairSettings.SCRUB_INTERVAL, scrub.interval())
+            .with(CapacitySettings.PARTITIONS, partitions)
+            .with(CapacitySettings.PARTITION_MAX, partitionBytesMax)
+            .with(CapacitySettings.SHARD_LIFETIME, shardLifetime)
+            .with(BackupSettings.ARCHIVE_INTERVAL, archive.timing().archiveInterval())
+            .with(BackupSettings.ARCHIVE_COMPARED, archive.timing().verifyInterval())
+            .with(MonitoringSettings.AVAILABILITY_TARGET, monitoring.rules().target())
+            .with(MonitoringSettings.LATENCY_TARGET, monitoring.rules().latencyTarget())
+            .with(MonitoringSettings.AVAILABILITY_DAYS, monitoring.retention())
+            .with(MonitoringSettings.METRICS_TABLES_MAX, monitoring.tableLabelsMax())
+            .with(MonitoringSettings.NO_MITIGATION, !monitoring.mitigates()));
+  }
+
   public Database.Options options() {
+    ArchiveOptions archived = archive == null ? ArchiveOptions.DEFAULT : archive.log();
+    LiveSettings live =
+        settings != null
+            ? settings
+            : settings(storage, partitions, partitionBytesMax, null, scrub, archived, monitoring);
     return new Database.Options(
         region,
         endpoint,
@@ -244,19 +280,14 @@ public final class DatabaseBuilder {
         log,
         storage,
         indexWait,
-        partitions,
-        partitionBytesMax,
-        shardLifetime,
-        Duration.ZERO,
         capacity,
         archive,
         new EncryptionStatus.Options(
             encrypted, false, EncryptionStatus.Storage.DATA_DIRECTORY_AND_ARCHIVE),
         affiliation,
-        Limits.TABLES_MAX,
         scrub,
         List.of(),
-        monitoring,
+        MonitoringWiring.options(live, monitoring.receivers(), monitoring.logThreshold()),
         iam(),
         global,
         triggers,
@@ -264,7 +295,7 @@ public final class DatabaseBuilder {
         crashPauses,
         null,
         false,
-        settings);
+        live);
   }
 
   /// Every database has the same cluster secret, as if the nodes had shared it.

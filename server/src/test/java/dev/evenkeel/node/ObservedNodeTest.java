@@ -244,7 +244,7 @@ class ObservedNodeTest {
       assertThat(run("log-level", "DEBUG")).contains("node 1: debug").endsWith("status 0");
       assertThat(own.isLoggable(System.Logger.Level.DEBUG)).isTrue();
       assertThat(System.getLogger("io.netty").isLoggable(System.Logger.Level.DEBUG)).isFalse();
-      assertThat(run("log-level", "warning", "--node", "1")).isEqualTo("node 1: warn\nstatus 0");
+      assertThat(run("log-level", "WARN", "--node", "1")).isEqualTo("node 1: warn\nstatus 0");
       assertThat(own.isLoggable(System.Logger.Level.INFO)).isFalse();
       assertThat(run("log-level", "loud"))
           .contains("error, warn, info or debug")

@@ -26,8 +26,9 @@ import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.Credential;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.node.wiring.Database;
-import dev.evenkeel.node.wiring.LiveOptions;
 import dev.evenkeel.node.wiring.LiveSettings;
+import dev.evenkeel.node.wiring.MonitoringWiring;
+import dev.evenkeel.node.wiring.SettingsWiring;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -277,7 +278,15 @@ public final class ZonedNode {
       messenger.onRejection(
           each -> environment.tasks().fork("rejected", () -> observer.accept(each)));
     }
-    LiveSettings settings = new LiveSettings(Map.of());
+    LiveSettings settings =
+        DatabaseBuilder.settings(
+            region.storage(),
+            region.partitions(),
+            region.partitionBytesMax(),
+            region.shardLifetime,
+            region.scrub(),
+            region.archived(),
+            region.monitoring());
     StorageNode opened =
         StorageNode.open(
             new StorageNode.Setup(
@@ -288,7 +297,7 @@ public final class ZonedNode {
                 file,
                 zones,
                 region.log(),
-                LiveOptions.storage(
+                SettingsWiring.storage(
                     settings,
                     region.storage().withRoles(hostsPartitionMap(), hostsPartitionMap()))));
     storage = opened;
@@ -334,7 +343,6 @@ public final class ZonedNode {
         .withSettings(settings)
         .withCapacity(region.capacity())
         .withScrub(region.scrub())
-        .withShardLifetime(region.shardLifetime)
         .withCrashPauses(region.crashPauses)
         .withVectors(region.vectorLimits())
         .withKeys(region.keys())
@@ -354,7 +362,7 @@ public final class ZonedNode {
   private MonitoringOptions monitoring(LiveSettings settings) {
     MonitoringOptions own = region.monitoring();
     Supplier<AlarmReceivers> stored =
-        LiveOptions.receivers(settings, null, List.of(), region.receiverAt, region.receiverAt);
+        MonitoringWiring.receivers(settings, region.receiverAt, region.receiverAt);
     AlarmReceivers none = new AlarmReceivers(null, List.of());
     return new MonitoringOptions(
         own.rules(),
@@ -362,7 +370,6 @@ public final class ZonedNode {
         own.tableLabelsMax(),
         own.mitigates(),
         () -> stored.get().equals(none) ? own.receivers().get() : stored.get(),
-        own.slowRequest(),
         own.logThreshold());
   }
 

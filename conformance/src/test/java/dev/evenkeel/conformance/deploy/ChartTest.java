@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.MonitoringSettings;
+import dev.evenkeel.config.SecuritySettings;
+import dev.evenkeel.config.SecuritySettings.Port;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsReader;
-import dev.evenkeel.config.TransportSettings.Port;
 import dev.evenkeel.conformance.Tool;
 import dev.evenkeel.kit.Await;
 import java.nio.file.Files;
@@ -262,11 +264,11 @@ class ChartTest {
         .doesNotContainKey("EVENKEEL_HEAP");
     assertThat(workspace.directory().resolve("pods/aws/config")).hasContent("none");
     String file = workspace.directory().resolve("pods/config/router.properties").toString();
-    Settings settings = SettingsReader.open(Map.of("config", file), sandbox.variables()).read();
+    Settings settings = SettingsReader.read(Map.of("config", file), sandbox.variables());
     assertThat(settings.archive()).isEqualTo(new ArchiveLocation.Bucket("bucket", "p", null));
-    assertThat(settings.access().isMonitoringPrivate()).isTrue();
-    assertThat(settings.access().transport().plaintext()).containsExactly(Port.values());
-    assertThat(settings.monitoring().clientUrl()).hasToString("http://[fd00::1]:8000");
+    assertThat(settings.get(SecuritySettings.PRIVATE_MONITORING)).isTrue();
+    assertThat(settings.get(SecuritySettings.ALLOW_PLAINTEXT)).containsExactly(Port.values());
+    assertThat(settings.find(MonitoringSettings.CLIENT_URL)).hasToString("http://[fd00::1]:8000");
   }
 
   @Test

@@ -76,7 +76,7 @@ public final class Monitoring implements AutoCloseable {
   private final BackgroundTask reporting;
   private final SlowRequestCollector slowRequests;
 
-  /// @param slowRequest the same as in `options`, but cheap enough to read for every request
+  /// @param slowRequest a data request that takes this long is slow
   /// @param meters the meters of the requests that this process serves
   public record Setup(
       Environment environment,

@@ -13,14 +13,12 @@ import java.util.function.Supplier;
 /// @param tableLabelsMax the number of tables that get their own label in metrics
 /// @param mitigates whether leadership is moved away from a node that failures point to
 /// @param receivers returns the current receivers of alarms
-/// @param slowRequest a data request that takes this long is slow
 public record MonitoringOptions(
     BudgetRules rules,
     Duration retention,
     int tableLabelsMax,
     boolean mitigates,
     Supplier<AlarmReceivers> receivers,
-    Duration slowRequest,
     LogThreshold logThreshold) {
   /// The interval between reports, and between evaluations.
   static final Duration INTERVAL = Duration.ofSeconds(5);

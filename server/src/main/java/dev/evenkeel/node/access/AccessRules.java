@@ -1,9 +1,10 @@
 package dev.evenkeel.node.access;
 
-import dev.evenkeel.config.AccessSettings;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.SecuritySettings;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.auth.Sessions;
@@ -80,10 +81,10 @@ public final class AccessRules {
             !keys.all().isEmpty(),
             isRestoring);
     validate(rules.initialKey(), "initial");
-    validate(settings.access().monitoringKey(), "monitoring");
+    validate(settings.secrets().monitoringKey(), "monitoring");
     if (settings.member() == null
         && !isRestoring
-        && !settings.access().allowsAnonymous()
+        && !settings.get(TestSettings.ALLOW_ANONYMOUS)
         && AccessKeys.areRemovedIn(directory.resolve(DataDirectory.KEYS), keys)) {
       throw noKeyRemains();
     }
@@ -104,12 +105,12 @@ public final class AccessRules {
     PlaintextRule.check(
         settings,
         bind,
-        settings.access().allowsAnonymous()
+        settings.get(TestSettings.ALLOW_ANONYMOUS)
             && !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS), keys));
     return rules;
   }
 
-  private static void validate(AccessSettings.@Nullable InitialKey key, String kind)
+  private static void validate(SecuritySettings.@Nullable InitialKey key, String kind)
       throws CommandException {
     try {
       if (key != null) {
@@ -122,7 +123,7 @@ public final class AccessRules {
 
   /// Whether requests must be signed even if there are no keys.
   private boolean requiresKeys() {
-    return hasLostKeys || (!isLoopback && !settings.access().allowsAnonymous());
+    return hasLostKeys || (!isLoopback && !settings.get(TestSettings.ALLOW_ANONYMOUS));
   }
 
   /// Returns the endpoint's state until the node has started. A router, or a node with an initial
@@ -131,7 +132,7 @@ public final class AccessRules {
     boolean expectsKeys = requiresKeys() || settings.isRouterOnly() || initialKey() != null;
     return new Starting(
         topology::waitingFor,
-        settings.access().isMonitoringPrivate(),
+        settings.get(SecuritySettings.PRIVATE_MONITORING),
         Principals.ofKeyFile(keys),
         () -> expectsKeys || isClosedBy(keys),
         diagnostics::whileStarting);
@@ -154,7 +155,7 @@ public final class AccessRules {
         },
         new Sessions(iam.credentials(), iam.signOuts(), needsSignature, clock),
         iam.dispatcher(),
-        settings.access().isMonitoringPrivate() ? iam.authorizer() : null,
+        settings.get(SecuritySettings.PRIVATE_MONITORING) ? iam.authorizer() : null,
         (origin, action, error) -> iam.authorizer().audit().denial(origin, action, "", error));
   }
 
@@ -163,7 +164,7 @@ public final class AccessRules {
   /// @param isNewCluster whether the cluster is known to have no keys that could still arrive
   public void provideKeys(AccessKeys keys, Topology topology, Tasks tasks, boolean isNewCluster)
       throws IOException, CommandException {
-    AccessSettings.@Nullable InitialKey initial = initialKey();
+    SecuritySettings.@Nullable InitialKey initial = initialKey();
     if (restoresKeys && initial == null) {
       return;
     }
@@ -178,14 +179,14 @@ public final class AccessRules {
     if (keys.isEmpty() && requiresKeys()) {
       throw missingKeys();
     }
-    AccessSettings.@Nullable InitialKey monitoring = settings.access().monitoringKey();
+    SecuritySettings.@Nullable InitialKey monitoring = settings.secrets().monitoringKey();
     if (monitoring != null
         && !settings.isRouterOnly()
         && keys.addForMonitoring(monitoring.id(), monitoring.secret())) {
       LOGGER.log(System.Logger.Level.INFO, "added the monitoring access key {0}", monitoring.id());
       topology.keysChanged();
     }
-    if (keys.isEmpty() && settings.access().isMonitoringPrivate()) {
+    if (keys.isEmpty() && settings.get(SecuritySettings.PRIVATE_MONITORING)) {
       LOGGER.log(
           System.Logger.Level.WARNING,
           "private-monitoring has no effect until you add an access key");
@@ -202,7 +203,8 @@ public final class AccessRules {
   /// A database that has had keys never opens itself. Its last key can go without anyone intending
   /// that: a restore may not have the secrets, or a node may miss the key that replaced another.
   private boolean isClosedBy(AccessKeys keys) {
-    return keys.areConfigured() || (keys.haveExisted() && !settings.access().allowsAnonymous());
+    return keys.areConfigured()
+        || (keys.haveExisted() && !settings.get(TestSettings.ALLOW_ANONYMOUS));
   }
 
   /// Fails if the cluster could serve nobody. A single process that begins a restore starts closed
@@ -233,8 +235,8 @@ public final class AccessRules {
   }
 
   /// A router stores no keys.
-  private AccessSettings.@Nullable InitialKey initialKey() {
-    return settings.isRouterOnly() ? null : settings.access().initialKey();
+  private SecuritySettings.@Nullable InitialKey initialKey() {
+    return settings.isRouterOnly() ? null : settings.secrets().initialKey();
   }
 
   private boolean isMultiNode() {

@@ -2,9 +2,9 @@ package dev.evenkeel.node.access;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SecuritySettings;
+import dev.evenkeel.config.SecuritySettings.Port;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.config.TransportSettings.Port;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class PlaintextRule {
   /// @param isPublic whether anyone may use the server, which then has no secret to protect
   static void check(Settings settings, InetAddress bind, boolean isPublic) throws CommandException {
     Set<Port> ports = EnumSet.noneOf(Port.class);
-    ports.addAll(settings.access().transport().plaintext());
+    ports.addAll(settings.get(SecuritySettings.ALLOW_PLAINTEXT));
     List<String> exposed = new ArrayList<>();
     List<String> fixes = new ArrayList<>();
     if (settings.tls() == null
@@ -52,7 +52,7 @@ final class PlaintextRule {
               + " would expose access keys and data to the network; pass "
               + String.join(" and ", fixes)
               + ", or set "
-              + SettingKeys.ALLOW_PLAINTEXT.variable()
+              + SecuritySettings.ALLOW_PLAINTEXT.variable()
               + "="
               + ports.stream().map(Port::toString).collect(Collectors.joining(","))
               + " if the network is private");

@@ -1,8 +1,8 @@
 package dev.evenkeel.node.diagnostics;
 
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.config.AccessSettings;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.SecuritySettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Authorizer;
@@ -169,14 +169,14 @@ public final class Diagnostics {
   }
 
   private Redactor redactor() {
-    AccessSettings access = settings.access();
+    SecuritySettings.Secrets own = settings.secrets();
     return new Redactor(
         Stream.of(
                 keys.list().stream().map(AccessKey::secret),
                 keys.clusterSecrets().stream().map(AccessKey::secret),
-                Stream.ofNullable(access.initialKey()).map(AccessSettings.InitialKey::secret),
-                Stream.ofNullable(access.monitoringKey()).map(AccessSettings.InitialKey::secret),
-                access.transport().proxySecrets().stream())
+                Stream.ofNullable(own.initialKey()).map(SecuritySettings.InitialKey::secret),
+                Stream.ofNullable(own.monitoringKey()).map(SecuritySettings.InitialKey::secret),
+                own.ofProxies().stream())
             .flatMap(secrets -> secrets));
   }
 }

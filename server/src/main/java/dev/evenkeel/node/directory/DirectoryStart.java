@@ -2,6 +2,7 @@ package dev.evenkeel.node.directory;
 
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.BackupSettings;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
@@ -85,7 +86,7 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
   }
 
   private static ArchiveChange archiveChange(Settings settings) {
-    return new ArchiveChange(archive(settings), settings.archiveLimits().previousLocation());
+    return new ArchiveChange(archive(settings), settings.get(BackupSettings.PREVIOUS_ARCHIVE));
   }
 
   /// Prepares the files after [#begin], and returns the restore that the node must begin, or null.

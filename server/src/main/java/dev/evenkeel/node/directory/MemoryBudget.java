@@ -20,8 +20,8 @@ record MemoryBudget(long storeBytes, boolean isStrict) {
   /// The share of the limit that is left for the stores and the fixed amount, relative to the heap.
   private static final double REST_PER_HEAP = 1.35;
 
-  /// @param limit the value of [SettingKeys#MEMORY_PROPERTY]; null if the user has chosen the heap
-  ///   size
+  /// @param limit the value of [ServerSettings#MEMORY_PROPERTY]; null if the user has chosen the
+  ///   heap size
   /// @param machineBytes the memory of the machine or container, if the process is meant to use it;
   ///   otherwise 0
   static MemoryBudget of(@Nullable String limit, long heapBytes, long machineBytes) {

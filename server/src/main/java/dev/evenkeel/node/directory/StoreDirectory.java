@@ -2,7 +2,7 @@ package dev.evenkeel.node.directory;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.evenkeel.cluster.catalogue.RegionId;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.storage.ClosedStore;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -50,7 +50,7 @@ public final class StoreDirectory {
   private static StoreMemory memory(long machineBytes) {
     MemoryBudget budget =
         MemoryBudget.of(
-            System.getProperty(SettingKeys.MEMORY_PROPERTY),
+            System.getProperty(ServerSettings.MEMORY_PROPERTY),
             Runtime.getRuntime().maxMemory(),
             machineBytes);
     return budget.isStrict()

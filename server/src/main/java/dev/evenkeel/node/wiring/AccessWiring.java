@@ -3,6 +3,7 @@ package dev.evenkeel.node.wiring;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.Room;
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.SecuritySettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.frontend.api.Arns;
@@ -64,7 +65,7 @@ public final class AccessWiring {
       throws CommandException {
     Path place =
         Objects.requireNonNullElse(
-            settings.access().auditLog(),
+            settings.find(SecuritySettings.AUDIT_LOG),
             settings.usesDisk()
                 ? directory.resolve("audit.log")
                 : Path.of(settings.isRouterOnly() ? "stderr" : "off"));

@@ -10,10 +10,12 @@ import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.router.RequestRouter;
-import dev.evenkeel.config.ArchiveLimits;
 import dev.evenkeel.config.ArchiveLocation;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.BackupSettings;
+import dev.evenkeel.config.NodeSettings;
+import dev.evenkeel.config.RepairSettings;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.backups.ScheduleRunner;
 import dev.evenkeel.control.fleet.RegionRestorer;
@@ -195,18 +197,18 @@ public final class ArchiveWiring {
 
   /// Returns the storage options that the given settings imply.
   public static StorageOptions storage(Settings settings) {
-    double copied = (double) settings.copiedPerSecond();
+    double copied = (double) settings.get(RepairSettings.COPY_MAX);
     StorageOptions options =
         StorageOptions.DEFAULT
             .withLimits(
-                settings.isConfigured(SettingKeys.COPY_MAX)
+                settings.isConfigured(RepairSettings.COPY_MAX)
                     ? Pace.Limit.always(copied)
                     : Pace.Limit.underLoad(copied),
                 StorageOptions.DEFAULT.logSegmentsMax() * segmentDivisor(settings))
-            .withRebuildAfter(settings::rebuildAfter)
-            .withSites(settings.sites().roundTrip(), settings.sites().leaderZones())
+            .withSites(
+                settings.get(NodeSettings.ZONE_ROUND_TRIP), settings.get(NodeSettings.LEADER_ZONES))
             .withRetention(
-                settings.testing().hasShortRetention()
+                settings.get(TestSettings.SHORT_RETENTION)
                     ? RetentionLimits.SHORT
                     : RetentionLimits.DEFAULT);
     return settings.archive() instanceof ArchiveLocation.None
@@ -220,7 +222,7 @@ public final class ArchiveWiring {
   }
 
   private static LogOptions logOnDisk(Settings settings) {
-    return settings.testing().hasShortRetention()
+    return settings.get(TestSettings.SHORT_RETENTION)
         ? LogOptions.DEFAULT.small()
         : LogOptions.DEFAULT.withSegmentsDividedBy(segmentDivisor(settings));
   }
@@ -230,16 +232,18 @@ public final class ArchiveWiring {
   private static int segmentDivisor(Settings settings) {
     return settings.member() == null
             && !settings.inMemory()
-            && !settings.testing().hasShortRetention()
+            && !settings.get(TestSettings.SHORT_RETENTION)
         ? 4
         : 1;
   }
 
   private static ArchiveBacklog backlog(Settings settings) {
-    ArchiveLimits limits = settings.archiveLimits();
-    long segments = limits.backlogBytesMax() / logOnDisk(settings).segmentBytes();
+
+    long segments =
+        settings.get(BackupSettings.ARCHIVE_BACKLOG_MAX) / logOnDisk(settings).segmentBytes();
     return new ArchiveBacklog(
-        Math.toIntExact(Math.min(segments, Integer.MAX_VALUE)), limits.rejectsWrites());
+        Math.toIntExact(Math.min(segments, Integer.MAX_VALUE)),
+        settings.get(BackupSettings.ARCHIVE_FULL));
   }
 
   /// Opens the configured object store without its encryption, or returns null if there is no
@@ -296,7 +300,7 @@ public final class ArchiveWiring {
 
   /// Returns the size limit of a directory-based archive, or 0 for no limit.
   private static long bytesMax(Settings settings) {
-    long configured = settings.archiveLimits().bytesMax();
+    long configured = settings.get(BackupSettings.ARCHIVE_MAX);
     if (configured > 0 || settings.isArchiveConfigured()) {
       return configured;
     }
@@ -315,24 +319,24 @@ public final class ArchiveWiring {
         settings.isArchiveConfigured()
             ? ArchiveOptions.DEFAULT
             : ArchiveOptions.DEFAULT.recoverableTablesOnly();
-    double backedUp = (double) settings.archiveLimits().backedUpPerSecond();
+    double backedUp = (double) settings.get(BackupSettings.BACKUP_MAX);
     ArchiveOptions log =
         base.withIntervals(
-                settings.archiveLimits().archiveInterval(),
-                settings.archiveLimits().verifyInterval())
+                settings.get(BackupSettings.ARCHIVE_INTERVAL),
+                settings.get(BackupSettings.ARCHIVE_COMPARED))
             .withBackupLimit(
-                settings.isConfigured(SettingKeys.BACKUP_MAX)
+                settings.isConfigured(BackupSettings.BACKUP_MAX)
                     ? Pace.Limit.whileBusy(backedUp)
                     : Pace.Limit.underLoad(backedUp));
     return new Options(
         objects,
-        settings.testing().hasShortRetention() ? log.shortened(RetentionLimits.SHORT) : log,
+        settings.get(TestSettings.SHORT_RETENTION) ? log.shortened(RetentionLimits.SHORT) : log,
         settings.usesDisk()
             ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
             : ScratchStore::inMemory,
         buckets,
         sources,
-        !settings.archiveLimits().previousLocation().isEmpty());
+        !settings.get(BackupSettings.PREVIOUS_ARCHIVE).isEmpty());
   }
 
   /// The archive's object store and settings.

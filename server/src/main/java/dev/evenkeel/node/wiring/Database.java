@@ -47,6 +47,7 @@ import dev.evenkeel.service.scrub.ScrubOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The assembled database: log, store, replicas, router, catalogue, autoadmin and API operations.
@@ -80,19 +81,14 @@ public final class Database implements AutoCloseable {
   /// @param endpoint describes the client endpoint; queried on each use
   /// @param indexWait the maximum time a global index read waits for earlier commits; zero in a
   ///   multi-node cluster
-  /// @param partitions the minimum partition count of new tables and indexes
-  /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
-  /// @param shardLifetime zero if shards do not roll over; null for the default
-  /// @param ttlDelay how long an expired item stays
   /// @param capacity whether table throughput limits are enforced
   /// @param archive the archive for logs and backups; null if there is none
   /// @param affiliation the cluster that this process belongs to; shared with its messenger
-  /// @param tablesMax the table quota
   /// @param repairs one for each local node, or none if the nodes have no files
   /// @param crashPauses the lengths of the pauses of the [CrashGuard]
   /// @param testSession null without test controls
   /// @param isLikeAws whether AWS's timing and limits apply after [Database#onInitialized]
-  /// @param settings overrides some of the other options; see [LiveOptions]
+  /// @param settings overrides some of the other options; see [SettingsWiring]
   public record Options(
       String region,
       TableOperations.Endpoint endpoint,
@@ -100,18 +96,13 @@ public final class Database implements AutoCloseable {
       LogOptions log,
       StorageOptions storage,
       Duration indexWait,
-      int partitions,
-      long partitionBytesMax,
-      @Nullable Duration shardLifetime,
-      Duration ttlDelay,
       CapacityMode capacity,
       ArchiveWiring.@Nullable Options archive,
       EncryptionStatus.Options encryption,
       Affiliation affiliation,
-      int tablesMax,
       ScrubOptions scrub,
       List<NodeRepair> repairs,
-      MonitoringOptions monitoring,
+      Supplier<MonitoringOptions> monitoring,
       Iam.Options iam,
       GlobalWiring.Options global,
       TriggerOptions triggers,

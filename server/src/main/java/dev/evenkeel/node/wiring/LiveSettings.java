@@ -6,14 +6,17 @@ import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.message.SettingsMessage.Value;
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.EncryptionSettings;
+import dev.evenkeel.config.NodeSettings;
 import dev.evenkeel.config.SettingKey;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingTopic;
 import dev.evenkeel.config.SettingValue;
-import dev.evenkeel.config.SiteSettings;
+import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.settings.ProcessSettings;
 import dev.evenkeel.control.settings.ProcessSettings.Own;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.node.directory.ReceiverFile;
+import dev.evenkeel.platform.encryption.EncryptionKey;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,142 +24,94 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The settings of this process that must be equal in the whole cluster. [LiveOptions] lists them.
-/// Thread-safe.
+/// The settings of this process that must be equal in the whole cluster. Thread-safe.
 ///
 /// A *cluster setting* follows the value that the cluster stores, and has the process's own value
-/// while none is stored. A *local setting* is only compared with those of the other processes.
+/// while none is stored. A *local setting* is only compared with those of the other processes. The
+/// [SettingKey.Scope] of a declaration makes it one or the other.
+///
+/// The stored values are read as soon as the cluster has a quorum, and before the [Database] starts
+/// any component. Only a storage node runs earlier, and sees its own values until then.
 public final class LiveSettings implements ProcessSettings {
   private static final System.Logger LOGGER = System.getLogger(Database.class.getName());
 
-  /// The settings that were set explicitly, by name and without secrets.
-  private final Map<String, SettingValue> configured;
-
-  private final Map<String, Live<?>> followed = new ConcurrentSkipListMap<>();
+  private final Settings own;
+  private final Map<String, SettingKey<?>> followed = new TreeMap<>();
   private final Map<String, IntFunction<Value>> compared = new ConcurrentSkipListMap<>();
+  private final Map<String, Supplier<?>> changingDefaults = new ConcurrentHashMap<>();
 
-  /// Orders changes of the stored values and new followers.
+  /// The stored values that this process can parse, by name.
+  private final Map<String, Overriding> overriding = new ConcurrentHashMap<>();
+
+  /// Orders changes of the stored values.
   private final ReentrantLock lock = new ReentrantLock();
 
   private volatile Map<String, String> stored = Map.of();
 
   private volatile Consumer<Map<String, String>> copy = _ -> {};
 
-  /// The current value of a cluster setting. Reading it costs one volatile read.
-  private final class Live<T> implements Supplier<T> {
-    private final SettingKey<?> key;
-    private final SettingKey.Parser<T> parser;
-    private final T own;
-    private volatile InForce<T> current;
+  /// @param settings the process's own, with one stored value
+  private record Overriding(Settings settings, Own shown) {}
 
-    Live(SettingKey<?> key, SettingKey.Parser<T> parser, T own) {
-      this.key = key;
-      this.parser = parser;
-      this.own = own;
-      this.current = new InForce<>(own, describe(key, own));
-    }
-
-    @Override
-    public T get() {
-      return current.value;
-    }
-
-    /// Another release may have stored a value that this one cannot parse. That must not stop the
-    /// process, so it then uses its own value.
-    void apply(@Nullable String text) {
-      InForce<T> next = new InForce<>(own, describe(key, own));
-      try {
-        if (text != null) {
-          next =
-              new InForce<>(
-                  parse(text), new Own(SettingStore.withoutSecrets(key.name(), text), CLUSTER));
-        }
-      } catch (CommandException e) {
-        LOGGER.log(System.Logger.Level.WARNING, "ignoring the stored setting " + e.getMessage());
-      }
-      if (!next.equals(current)) {
-        LOGGER.log(
-            System.Logger.Level.INFO,
-            "setting "
-                + key.name()
-                + " is now '"
-                + next.shown.text()
-                + "' (source: "
-                + next.shown.source()
-                + ")");
-      }
-      current = next;
-    }
-
-    T parse(String text) throws CommandException {
-      return parser.parse(new SettingValue(key.name(), text));
-    }
+  public LiveSettings(Settings own) {
+    this.own = own;
+    keys(SettingKey.Scope.CLUSTER).forEach(key -> followed.put(key.name(), key));
   }
 
-  private record InForce<T>(T value, Own shown) {}
-
-  /// @param configured see [Settings#shown]
-  public LiveSettings(Map<String, SettingValue> configured) {
-    this.configured = configured;
+  private static Stream<SettingKey<?>> keys(SettingKey.Scope scope) {
+    return SettingTopic.allKeys().stream().filter(key -> key.scope() == scope);
   }
 
-  /// Makes a setting a cluster setting, and returns its current value.
-  ///
-  /// The stored values are read as soon as the cluster has a quorum, and before the [Database]
-  /// starts any component. Only a storage node runs earlier, and sees its own value until then.
-  <T> Supplier<T> follow(SettingKey<T> key, T own) {
-    return follow(key, key.parser(), own);
+  /// Returns the settings with which the process started, without the stored values.
+  Settings atStartup() {
+    return own;
+  }
+
+  /// Returns the current value of a setting that is set or has a default.
+  <T> T get(SettingKey<T> key) {
+    return Objects.requireNonNull(find(key), key.name());
+  }
+
+  <T> @Nullable T find(SettingKey<T> key) {
+    return (overriding.get(key.name()) instanceof Overriding found ? found.settings : own)
+        .find(key);
+  }
+
+  <T> Supplier<T> follow(SettingKey<T> key) {
+    return () -> get(key);
   }
 
   /// Like [#follow], for a setting whose default can change while the process runs.
-  <T> Supplier<T> followChanging(SettingKey<T> key, Supplier<T> own) {
-    AtomicReference<Live<T>> live = new AtomicReference<>(follow(key, key.parser(), own.get()));
-    return () -> {
-      T now = own.get();
-      if (!now.equals(Objects.requireNonNull(live.get()).own)) {
-        live.set(follow(key, key.parser(), now));
-      }
-      return Objects.requireNonNull(live.get()).get();
-    };
+  <T> Supplier<T> follow(SettingKey<T> key, Supplier<T> changingDefault) {
+    changingDefaults.put(key.name(), changingDefault);
+    return () -> Objects.requireNonNullElseGet(find(key), changingDefault);
   }
 
-  /// Like [#follow], for a setting that can be unset. Storing an empty value unsets it.
-  <T> Supplier<Optional<T>> followOptional(SettingKey<T> key, @Nullable T own) {
-    return follow(
-        key,
-        text -> text.value().isEmpty() ? Optional.empty() : Optional.of(key.parser().parse(text)),
-        Optional.ofNullable(own));
-  }
-
-  private <T> Live<T> follow(SettingKey<?> key, SettingKey.Parser<T> parser, T own) {
-    lock.lock();
-    try {
-      Live<T> live = new Live<>(key, parser, own);
-      live.apply(stored.get(key.name()));
-      followed.put(key.name(), live);
-      return live;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /// Compares a local setting with the other processes.
-  ///
-  /// @param own the parsed value, whose `toString` must be the same in every process
-  void compare(SettingKey<?> key, @Nullable Object own) {
-    compared.put(key.name(), node -> value(node, key.name(), describe(key, own), own));
+  /// Compares the local settings with those of the other processes.
+  public void compareLocal(NodeEncryption encryption) {
+    keys(SettingKey.Scope.COMPARED)
+        .forEach(key -> compared.put(key.name(), node -> unstored(node, key)));
+    compare(
+        EncryptionSettings.ENCRYPTION_KEYS.name(),
+        () ->
+            encryption.current().all().stream()
+                .map(EncryptionKey::id)
+                .sorted()
+                .collect(Collectors.joining(",")),
+        EncryptionSettings.ENCRYPTION_KEYS,
+        EncryptionSettings.ENCRYPTION_KEYS_COMMAND);
   }
 
   /// Compares a value that the process derives from local settings. It must not be secret.
@@ -165,7 +120,7 @@ public final class LiveSettings implements ProcessSettings {
   void compare(String name, Supplier<String> current, SettingKey<?>... origins) {
     String source =
         Stream.of(origins)
-            .filter(key -> configured.containsKey(key.name()))
+            .filter(own::isConfigured)
             .map(key -> describe(key, null).source())
             .findFirst()
             .orElse("default");
@@ -187,9 +142,9 @@ public final class LiveSettings implements ProcessSettings {
   public void apply(Map<String, String> next) {
     lock.lock();
     try {
-      followed.forEach((name, live) -> {
+      followed.forEach((name, key) -> {
         if (!Objects.equals(next.get(name), stored.get(name))) {
-          live.apply(next.get(name));
+          apply(key, next.get(name));
         }
       });
       stored = next;
@@ -197,6 +152,34 @@ public final class LiveSettings implements ProcessSettings {
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Another release may have stored a value that this one cannot parse. That must not stop the
+  /// process, so it then uses its own value.
+  private <T> void apply(SettingKey<T> key, @Nullable String text) {
+    Value before = current(0, key);
+    try {
+      if (text == null) {
+        overriding.remove(key.name());
+      } else {
+        Own shown = new Own(SettingStore.withoutSecrets(key.name(), text), CLUSTER);
+        overriding.put(key.name(), new Overriding(own.with(key, parse(key, text)), shown));
+      }
+    } catch (CommandException e) {
+      overriding.remove(key.name());
+      LOGGER.log(System.Logger.Level.WARNING, "ignoring the stored setting " + e.getMessage());
+    }
+    Value now = current(0, key);
+    if (!now.equals(before)) {
+      LOGGER.log(
+          System.Logger.Level.INFO,
+          "setting " + key.name() + " is now '" + now.text() + "' (source: " + now.source() + ")");
+    }
+  }
+
+  /// Storing an empty value unsets a setting that has no default.
+  private static <T> @Nullable T parse(SettingKey<T> key, String text) throws CommandException {
+    return text.isEmpty() && !key.hasDefault() ? null : key.parse(key.name(), text);
   }
 
   @Override
@@ -209,42 +192,54 @@ public final class LiveSettings implements ProcessSettings {
   @Override
   public List<Value> values(int node) {
     List<Value> values = new ArrayList<>();
-    followed.forEach((name, live) -> {
-      InForce<?> current = live.current;
-      values.add(value(node, name, current.shown, current.value));
-    });
+    followed.values().forEach(key -> values.add(current(node, key)));
     compared.values().forEach(each -> values.add(each.apply(node)));
     return values;
   }
 
   @Override
   public @Nullable Own own(String name) {
-    @Nullable Live<?> live = followed.get(name);
-    return live == null ? null : describe(live.key, live.own);
+    @Nullable SettingKey<?> key = followed.get(name);
+    return key == null ? null : describe(key, ownValue(key));
   }
 
   @Override
   public void validate(String name, String value, Collection<String> zones) {
-    @Nullable Live<?> live = followed.get(name);
-    if (live == null) {
+    @Nullable SettingKey<?> key = followed.get(name);
+    if (key == null) {
       throw ProcessSettings.notStorable(name);
     }
     try {
-      var _ = live.parse(value);
-      if (live.key.equals(SettingKeys.LEADER_ZONES)) {
-        List<String> leaders =
-            SettingKeys.LEADER_ZONES.parser().parse(new SettingValue(name, value));
-        new SiteSettings(Duration.ZERO, leaders).requireAmong(zones);
+      var _ = parse(key, value);
+      if (key.equals(NodeSettings.LEADER_ZONES)) {
+        NodeSettings.requireAmong(NodeSettings.LEADER_ZONES.parse(name, value), zones);
       }
     } catch (CommandException e) {
       throw ApiException.validation(String.valueOf(e.getMessage()));
     }
   }
 
-  private Own describe(SettingKey<?> key, @Nullable Object own) {
-    @Nullable SettingValue set = configured.get(key.name());
+  private Value current(int node, SettingKey<?> key) {
+    return overriding.get(key.name()) instanceof Overriding(var settings, var shown)
+        ? value(node, key.name(), shown, settings.find(key))
+        : unstored(node, key);
+  }
+
+  private Value unstored(int node, SettingKey<?> key) {
+    @Nullable Object value = ownValue(key);
+    return value(node, key.name(), describe(key, value), value);
+  }
+
+  private @Nullable Object ownValue(SettingKey<?> key) {
+    @Nullable Object value = own.find(key);
+    @Nullable Supplier<?> changing = changingDefaults.get(key.name());
+    return value == null && changing != null ? changing.get() : value;
+  }
+
+  private Own describe(SettingKey<?> key, @Nullable Object value) {
+    @Nullable SettingValue set = own.shown().get(key.name());
     if (set == null) {
-      return new Own(defaultText(key, own), "default");
+      return new Own(defaultText(key, value), "default");
     }
     return new Own(
         set.value(),
@@ -256,7 +251,7 @@ public final class LiveSettings implements ProcessSettings {
   /// Some defaults depend on other settings, and then differ from the documented one.
   private static String defaultText(SettingKey<?> key, @Nullable Object own) {
     try {
-      if (key.parser().parse(new SettingValue("", key.defaultValue())).equals(own)) {
+      if (key.parse("", key.defaultValue()).equals(own)) {
         return key.defaultValue();
       }
     } catch (CommandException _) {
@@ -275,7 +270,6 @@ public final class LiveSettings implements ProcessSettings {
     // The order of URLs has no effect.
     String text =
         switch (value) {
-          case Optional<?> optional -> optional.map(Object::toString).orElse("null");
           case List<?> urls when urls.stream().allMatch(URI.class::isInstance) ->
               urls.stream().map(URI.class::cast).sorted().toList().toString();
           case null, default -> String.valueOf(value);

@@ -7,6 +7,7 @@ import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.monitoring.AlarmKind;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
 import dev.evenkeel.data.monitoring.Symptom;
@@ -18,7 +19,7 @@ import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.platform.telemetry.Logs;
+import dev.evenkeel.platform.telemetry.LogThreshold;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.tools.canary.Canary;
 import dev.evenkeel.tools.canary.WarmUp;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,25 +62,36 @@ public record MonitoringWiring(
   private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(30);
   private static final int FREE_PERCENT_MIN = 10;
 
-  public static Supplier<AlarmReceivers> receivers(Settings settings, LiveSettings live) {
-    return LiveOptions.receivers(
-        live,
-        settings.monitoring().webhook(),
-        settings.monitoring().alertmanagers(),
-        url -> new Webhook(url, settings.region()),
-        url -> new Alertmanager(url, settings.region()));
+  public static Supplier<AlarmReceivers> receivers(LiveSettings live) {
+    String region = live.atStartup().region();
+    return receivers(live, url -> new Webhook(url, region), url -> new Alertmanager(url, region));
   }
 
-  public static MonitoringOptions options(Settings settings, Supplier<AlarmReceivers> receivers) {
-    MonitoringSettings own = settings.monitoring();
-    return new MonitoringOptions(
-        new BudgetRules(own.target(), own.latencyTarget()),
-        own.retention(),
-        own.tableLabelsMax(),
-        own.mitigates(),
-        receivers,
-        own.slowRequest(),
-        Logs.THRESHOLD);
+  /// Returns the receivers of alarms, which a process needs before it has opened the [Database].
+  public static Supplier<AlarmReceivers> receivers(
+      LiveSettings live,
+      Function<URI, AlarmReceiver> webhookAt,
+      Function<URI, AlarmReceiver> alertmanagerAt) {
+    return () ->
+        new AlarmReceivers(
+            live.find(MonitoringSettings.ALARM_WEBHOOK) instanceof URI url
+                ? webhookAt.apply(url)
+                : null,
+            live.get(MonitoringSettings.ALERTMANAGER).stream().map(alertmanagerAt).toList());
+  }
+
+  public static Supplier<MonitoringOptions> options(
+      LiveSettings live, Supplier<AlarmReceivers> receivers, LogThreshold threshold) {
+    return () ->
+        new MonitoringOptions(
+            new BudgetRules(
+                live.get(MonitoringSettings.AVAILABILITY_TARGET),
+                live.get(MonitoringSettings.LATENCY_TARGET)),
+            live.get(MonitoringSettings.AVAILABILITY_DAYS),
+            live.get(MonitoringSettings.METRICS_TABLES_MAX),
+            !live.get(MonitoringSettings.NO_MITIGATION),
+            receivers,
+            threshold);
   }
 
   /// Registers the gauges of the memory pools.
@@ -103,7 +116,7 @@ public record MonitoringWiring(
 
   /// Returns null if no collector is configured.
   public static @Nullable OtlpExporter exporter(Settings settings, int node) {
-    @Nullable URI collector = settings.monitoring().otlpEndpoint();
+    @Nullable URI collector = settings.find(MonitoringSettings.OTLP_ENDPOINT);
     List<String> resource =
         List.of(
             "service.name",
@@ -135,7 +148,7 @@ public record MonitoringWiring(
               EXPORT_INTERVAL,
               () -> exporter.export(telemetry.metrics(), Instant.now())));
     }
-    @Nullable Double share = settings.monitoring().tracedShare();
+    @Nullable Double share = settings.find(MonitoringSettings.OTLP_TRACES);
     if (exporter != null && share != null) {
       SpanExporter spans = new SpanExporter(exporter, share, telemetry);
       monitoring.requests().sendSpansTo(spans);
@@ -165,7 +178,7 @@ public record MonitoringWiring(
   public AutoCloseable startCanary(
       Monitoring monitoring, AccessKeys keys, Clock time, TaskRunner runner) {
     MemberSettings member = settings.member();
-    if (member == null || !settings.monitoring().runsCanary()) {
+    if (member == null || settings.get(MonitoringSettings.NO_CANARY)) {
       return () -> {};
     }
     Canary canary =
@@ -223,7 +236,7 @@ public record MonitoringWiring(
         () ->
             Stream.concat(
                     Stream.of(new Transport.Endpoint(url(), certificate())),
-                    settings.monitoring().loadBalancers().stream()
+                    settings.get(MonitoringSettings.LOAD_BALANCER).stream()
                         .map(url -> new Transport.Endpoint(url.toString(), "")))
                 .toList(),
         transport,
@@ -271,7 +284,7 @@ public record MonitoringWiring(
   }
 
   private String url() {
-    @Nullable URI configured = settings.monitoring().clientUrl();
+    @Nullable URI configured = settings.find(MonitoringSettings.CLIENT_URL);
     if (configured != null) {
       return configured.toString();
     }
@@ -282,7 +295,9 @@ public record MonitoringWiring(
   /// A loopback URL is shared only if the whole cluster is on this machine.
   private boolean isShared() {
     MemberSettings member = settings.member();
-    if (member == null || settings.monitoring().clientUrl() != null || !isLoopback(host())) {
+    if (member == null
+        || settings.find(MonitoringSettings.CLIENT_URL) != null
+        || !isLoopback(host())) {
       return true;
     }
     return member.isRouterOnly()

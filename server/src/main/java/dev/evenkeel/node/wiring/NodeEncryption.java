@@ -3,7 +3,9 @@ package dev.evenkeel.node.wiring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.BackupSettings;
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.EncryptionSettings;
 import dev.evenkeel.config.RestoreSource;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.status.EncryptionStatus;
@@ -64,7 +66,7 @@ public final class NodeEncryption implements EncryptedStore.Keys {
   }
 
   private EncryptionKeys load() throws IOException {
-    EncryptionKeys keys = settings.protection().keys().load();
+    EncryptionKeys keys = settings.get(EncryptionSettings.ENCRYPTION_KEYS).load();
     for (String id : needed()) {
       if (keys.find(id) == null) {
         throw new IOException(
@@ -125,7 +127,7 @@ public final class NodeEncryption implements EncryptedStore.Keys {
   public EncryptionStatus.Options status(@Nullable EncryptedStore archive) {
     return new EncryptionStatus.Options(
         archive,
-        settings.protection().hasEncryptedVolumes(),
+        settings.get(EncryptionSettings.ENCRYPTED_VOLUMES),
         settings.inMemory()
             ? Storage.MEMORY
             : settings.isArchiveConfigured()
@@ -136,11 +138,10 @@ public final class NodeEncryption implements EncryptedStore.Keys {
   /// Opens the archives that restores may read. Their key file is read at each use, so it is needed
   /// only then.
   public Map<String, ObjectStore> openSources(Lifecycle lifecycle) {
-    KeySource own = settings.protection().sourceKeys();
+    KeySource own = settings.get(BackupSettings.RESTORE_SOURCES_KEYS);
     Map<String, ObjectStore> sources = new TreeMap<>();
     settings
-        .protection()
-        .sources()
+        .get(BackupSettings.RESTORE_SOURCES)
         .forEach((name, source) ->
             sources.put(
                 name,
@@ -168,7 +169,7 @@ public final class NodeEncryption implements EncryptedStore.Keys {
       @Nullable EncryptedStore archive,
       AccessKeys accessKeys,
       BooleanSupplier isAllowed) {
-    KeySource source = settings.protection().keys();
+    KeySource source = settings.get(EncryptionSettings.ENCRYPTION_KEYS);
     if (source instanceof KeySource.None) {
       return;
     }

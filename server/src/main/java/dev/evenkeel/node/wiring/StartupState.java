@@ -8,6 +8,7 @@ import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.config.CapacitySettings;
 import dev.evenkeel.control.autoadmin.table.Bootstrap;
 import dev.evenkeel.control.autoadmin.table.CapacityDecision;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
@@ -66,7 +67,7 @@ record StartupState(
     Tombstones tombstones = new Tombstones(system);
     tombstones.initialize();
     boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
-    LedgerBootstrap.decide(system, options.partitions());
+    LedgerBootstrap.decide(system, options.settings().atStartup().get(CapacitySettings.PARTITIONS));
     HeapLimits.requireLoadable(system, heap);
     Catalogue catalogue = Catalogue.open(system);
     RegionHistory history =

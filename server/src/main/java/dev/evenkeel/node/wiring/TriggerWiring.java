@@ -2,8 +2,7 @@ package dev.evenkeel.node.wiring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.config.FunctionSettings;
-import dev.evenkeel.config.ServiceSettings;
+import dev.evenkeel.config.IntegrationSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.node.directory.DataDirectory;
@@ -20,8 +19,10 @@ import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,14 +41,15 @@ public final class TriggerWiring {
   public static TriggerOptions options(
       Settings settings, @Nullable DataDirectory directory, Lifecycle lifecycle)
       throws IOException {
-    FunctionSettings functions = settings.functions();
+    Map<String, URI> urls = settings.get(IntegrationSettings.FUNCTIONS);
+    Duration timeout = settings.get(IntegrationSettings.FUNCTION_TIMEOUT);
     FunctionTransport transport =
-        functions.urls().isEmpty()
+        urls.isEmpty()
             ? FunctionTransport.NONE
             : lifecycle.add(
                 new HttpFunctions(
-                    functions.urls(),
-                    functions.timeout(),
+                    urls,
+                    timeout,
                     Trust.withPublic(System.getenv()),
                     new Proxies(System.getenv())));
     // A copy of a whole disk keeps the directory's fingerprint, but needs an archive of its own.
@@ -55,17 +57,32 @@ public final class TriggerWiring {
     String place = (directory == null ? "" : directory.fingerprint()) + " " + archive;
     return new TriggerOptions(
         transport,
-        functions.timeout(),
-        functions.concurrency(),
+        timeout,
+        settings.get(IntegrationSettings.FUNCTION_CONCURRENCY),
         UUID.nameUUIDFromBytes(place.getBytes(UTF_8)).toString(),
-        service(Signer.Service.KINESIS, functions.kinesis(), lifecycle),
-        service(Signer.Service.SQS, functions.queues(), lifecycle));
+        service(
+            Signer.Service.KINESIS,
+            settings.get(IntegrationSettings.KINESIS_STREAMS),
+            settings.find(IntegrationSettings.KINESIS_ENDPOINT),
+            settings.find(IntegrationSettings.KINESIS_PROFILE),
+            lifecycle),
+        service(
+            Signer.Service.SQS,
+            settings.get(IntegrationSettings.SQS_QUEUES),
+            settings.find(IntegrationSettings.SQS_ENDPOINT),
+            settings.find(IntegrationSettings.SQS_PROFILE),
+            lifecycle));
   }
 
   private static ServiceTransport service(
-      Signer.Service service, ServiceSettings settings, Lifecycle lifecycle) throws IOException {
-    @Nullable URI endpoint = settings.endpoint();
-    if (endpoint == null || settings.names().isEmpty()) {
+      Signer.Service service,
+      Set<String> names,
+      @Nullable URI endpoint,
+      @Nullable String profile,
+      Lifecycle lifecycle)
+      throws IOException {
+
+    if (endpoint == null || names.isEmpty()) {
       return ServiceTransport.NONE;
     }
     Map<String, String> variables = System.getenv();
@@ -82,16 +99,11 @@ public final class TriggerWiring {
             new CredentialSource(
                 variables,
                 name -> Profile.settings(variables, name),
-                settings.profile(),
+                profile,
                 new CredentialSource.Server(
                     endpoint, isAws ? aws.group(1) : "us-east-1", isAws, authorities)));
     return lifecycle.add(
         new HttpService(
-            service,
-            settings.names(),
-            endpoint,
-            source,
-            Trust.withPublic(variables),
-            new Proxies(variables)));
+            service, names, endpoint, source, Trust.withPublic(variables), new Proxies(variables)));
   }
 }

@@ -17,6 +17,9 @@ import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.cluster.message.UpgradeMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.config.CapacitySettings;
+import dev.evenkeel.config.MonitoringSettings;
+import dev.evenkeel.config.RepairSettings;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.backups.ExpiredDataOperations;
@@ -136,7 +139,7 @@ final class Wiring {
   private final LocalNodes nodes;
   private final Zones zones;
   private final Options options;
-  private final LiveOptions live;
+  private final LiveSettings live;
   private final Arns arns;
 
   /// Whether the region spans several processes.
@@ -184,7 +187,7 @@ final class Wiring {
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
-    this.live = LiveOptions.of(options, this::isForDevelopment);
+    this.live = options.settings();
     this.retention = new RetentionWiring(environment, options.telemetry(), nodes, startupState);
     this.catalogue = startupState.catalogue();
     this.testing = new TestWiring(environment, catalogue, nodes, options);
@@ -224,7 +227,7 @@ final class Wiring {
                 system,
                 startupState.tombstones(),
                 scrubs,
-                live.partitionBytesMax(),
+                live.follow(CapacitySettings.PARTITION_MAX),
                 options.retention(),
                 isMultiProcess,
                 archived(archive -> archive::awaitEnd),
@@ -252,7 +255,7 @@ final class Wiring {
         setup,
         region,
         archive,
-        live.archive(),
+        SettingsWiring.archive(live, archive.log(), options.retention()),
         options.retention(),
         scrubs,
         new DeletionMarks(system));
@@ -358,7 +361,7 @@ final class Wiring {
         new Readiness(environment, catalogue, router),
         upgrades,
         catalogue,
-        new LimitWarnings(catalogue, live.tablesMax(), room::problems),
+        new LimitWarnings(catalogue, live.follow(CapacitySettings.TABLES_MAX), room::problems),
         monitoring,
         iam,
         global.tables(),
@@ -431,14 +434,14 @@ final class Wiring {
                 () ->
                     !options.endpoint().requiresAccessKey().getAsBoolean()
                         && startupState.version().allows(Feature.ENCRYPTION)),
-            live.tablesMax()),
+            live.follow(CapacitySettings.TABLES_MAX)),
         replicas,
         testing.around(
             TableWaiter.of(
                 environment.tasks(),
                 catalogue,
                 isMultiProcess ? refresher::latestPosition : () -> {})),
-        live.partitions(),
+        live.follow(CapacitySettings.PARTITIONS),
         testing.imitation(),
         new EncryptionRules(options.endpoint().requiresAccessKey(), options.encryption()::gaps));
   }
@@ -467,7 +470,7 @@ final class Wiring {
         startupState.version(),
         zones,
         nodes.peers().time(),
-        () -> live.scrub().get().interval());
+        live.follow(RepairSettings.SCRUB_INTERVAL));
   }
 
   private ScheduleRunner startSchedules(TableService tables) {
@@ -570,13 +573,14 @@ final class Wiring {
 
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
+    var shardLifetime = SettingsWiring.shardLifetime(live, this::isForDevelopment);
     List<Predicate<StorageReplica>> isConsumed =
-        retention.start(runner, propagator, options.retention(), live.shardLifetime());
+        retention.start(runner, propagator, options.retention(), shardLifetime);
     if (storesReplicas()) {
       autoadmin.start(runner, nodeRegistry, isConsumed);
     }
-    retention.startExpiry(
-        runner, router, scheduler, live.ttlDelay(), testing, this::isForDevelopment);
+    var ttlDelay = live.follow(CapacitySettings.TTL_DELAY);
+    retention.startExpiry(runner, router, scheduler, ttlDelay, testing, this::isForDevelopment);
   }
 
   private Dispatcher operations(
@@ -734,7 +738,7 @@ final class Wiring {
               environment,
               options.telemetry(),
               scheduler,
-              live.scrub(),
+              SettingsWiring.scrub(options),
               nodes,
               zones,
               replicas,
@@ -761,8 +765,8 @@ final class Wiring {
             new Monitoring.Setup(
                 environment,
                 options.telemetry(),
-                live.monitoring(),
-                live.slowRequest(),
+                options.monitoring(),
+                live.follow(MonitoringSettings.SLOW_REQUEST),
                 options.retention(),
                 region,
                 replicas,

@@ -2,7 +2,7 @@
 /// differ only in the environment.
 ///
 /// [Wiring] constructs the components in the order of their dependencies. A feature with several
-/// parts has a class of its own, such as [ArchiveWiring] or [GlobalWiring]. [LiveOptions] connects
+/// parts has a class of its own, such as [ArchiveWiring] or [GlobalWiring]. [LiveSettings] connects
 /// components to the settings that change while the cluster runs. Feature logic belongs in a lower
 /// layer.
 @NullMarked

@@ -1,20 +1,19 @@
 package dev.evenkeel.tools.cli;
 
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingTopic;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/// Lists commands and settings by [HelpGroup]. Completion omits what picocli hides, so the short
-/// help skips entries instead of hiding them.
+/// Lists commands by [HelpGroup], and settings by [SettingTopic]. Completion omits what picocli
+/// hides, so the short help skips entries instead of hiding them.
 ///
 /// @param isComplete whether to list more than the everyday entries
 record GroupedHelp(boolean isComplete) {
@@ -29,22 +28,25 @@ record GroupedHelp(boolean isComplete) {
     }
   }
 
-  /// Checks the mixins first, so that client commands do not spend time loading [SettingKeys].
+  /// Checks the mixins first, so that client commands do not spend time loading [SettingTopic].
   private static boolean acceptsEverySetting(CommandSpec spec) {
     return spec.mixins().values().stream()
             .anyMatch(mixin -> mixin.userObject() instanceof SettingOptions)
-        && SettingKeys.all().stream().allMatch(key -> spec.optionsMap().containsKey(key.flag()));
+        && SettingTopic.allKeys().stream()
+            .allMatch(key -> spec.optionsMap().containsKey(key.flag()));
   }
 
   private String commands(Help help) {
-    return sections(
-            HelpGroup.COMMANDS,
-            help,
-            names -> {
-              Map<String, Help> listed = new LinkedHashMap<>();
-              names.forEach(name -> listed.put(name, help.subcommands().get(name)));
-              return help.commandList(listed);
-            })
+    StringBuilder text = new StringBuilder();
+    for (HelpGroup group : HelpGroup.COMMANDS) {
+      Map<String, Help> listed = new LinkedHashMap<>();
+      group.names(isComplete).forEach(name -> listed.put(name, help.subcommands().get(name)));
+      if (!listed.isEmpty()) {
+        text.append(help.createHeading("%n%s:%n", group.heading()))
+            .append(help.commandList(listed));
+      }
+    }
+    return text
         + help.createHeading(
             "%nRun 'evenkeel help COMMAND' for a command's options and examples.%n")
         + (isComplete
@@ -57,10 +59,17 @@ record GroupedHelp(boolean isComplete) {
     CommandSpec spec = help.commandSpec();
     List<OptionSpec> own = new ArrayList<>(spec.options());
     own.removeIf(OptionSpec::hidden);
-    HelpGroup.SETTINGS.forEach(group -> own.removeAll(find(spec, group.names(true))));
+    StringBuilder text = new StringBuilder();
+    for (SettingTopic topic : SettingTopic.all()) {
+      own.removeAll(find(spec, topic.flagNames(true)));
+      List<OptionSpec> listed = find(spec, topic.flagNames(isComplete));
+      if (!listed.isEmpty()) {
+        text.append(help.createHeading("%n%s:%n", topic.heading()))
+            .append(help.optionListExcludingGroups(listed));
+      }
+    }
     return help.optionListExcludingGroups(own)
-        + sections(
-            HelpGroup.SETTINGS, help, names -> help.optionListExcludingGroups(find(spec, names)))
+        + text
         + (isComplete
             ? ""
             : help.createHeading(
@@ -70,16 +79,5 @@ record GroupedHelp(boolean isComplete) {
 
   private static List<OptionSpec> find(CommandSpec spec, List<String> settings) {
     return settings.stream().map(name -> spec.findOption("--" + name)).toList();
-  }
-
-  private String sections(List<HelpGroup> groups, Help help, Function<List<String>, String> table) {
-    StringBuilder text = new StringBuilder();
-    for (HelpGroup group : groups) {
-      List<String> names = group.names(isComplete);
-      if (!names.isEmpty()) {
-        text.append(help.createHeading("%n%s:%n", group.heading())).append(table.apply(names));
-      }
-    }
-    return text.toString();
   }
 }

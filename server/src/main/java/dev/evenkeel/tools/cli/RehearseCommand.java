@@ -107,7 +107,7 @@ final class RehearseCommand implements Callable<Integer> {
 
   private Launcher.Running start(Map<String, String> flags) throws CommandException {
     run(List.of("start", "--help"), Map.of());
-    Settings settings = SettingsReader.ofFlags(flags).read();
+    Settings settings = SettingsReader.readFlags(flags);
     Launcher.Running node = launcher.start(settings, _ -> {});
     if (Banner.of(settings, node).isEmpty()) {
       throw new IllegalStateException("the banner is empty");

@@ -128,8 +128,7 @@ class LauncherScriptTest {
   void memorySettingSizesTheHeap() throws Exception {
     assertThat(run("start").out()).contains("-XX:ErgoHeapSizeLimit=1g").doesNotContain("-Xmx");
     Path file = directory.resolve("saved.properties");
-    Files.writeString(
-        file, "#memory=9GB\r\nin-memory=false\r\nMemory = \"2 GB\"\r\n", StandardCharsets.UTF_16);
+    Files.writeString(file, "#memory=9GB\r\nin-memory=false\r\nMemory = \"2 GB\"\r\n");
     assertThat(run("start", "--config=" + file).out()).contains("-Xmx716m -Devenkeel.memory=2048");
     variables.put("EVENKEEL_MEMORY", "500mb");
     assertThat(run("start", "--config", file.toString()).out()).contains("-Xmx175m");
@@ -149,7 +148,7 @@ class LauncherScriptTest {
       strings = {
         "port=0\rmemory=1GB\rin-memory=true\r",
         "\uFEFFEVENKEEL_IN_MEMORY = TRUE\r\n  EVENKEEL_MEMORY : '1 gb'",
-        "memory=9GB\ninMemory true\nmemory 1024MB\n;memory=8GB\n//in-memory=false\n",
+        "memory=9GB\ninMemory true\nmemory 1024MB\n#memory=8GB\n!in-memory=false\n",
         "data-dir=*\nin.memory=\"true\"\nmemory=1G\narchive=file:memory\n"
       })
   void readsMemorySettingsInEveryFormThatTheServerAccepts(String text) throws Exception {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingKey;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingTopic;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.tools.cli.server.Banner;
 import dev.evenkeel.tools.cli.server.ParentProcess;
@@ -69,18 +69,14 @@ class RootCommandTest {
   }
 
   private static List<String> optionsOfStart(boolean isComplete) {
-    return Stream.concat(Stream.of("check"), names(HelpGroup.SETTINGS, isComplete).stream())
+    return Stream.concat(
+            Stream.of("check"),
+            SettingTopic.all().stream().flatMap(topic -> topic.flagNames(isComplete).stream()))
         .toList();
   }
 
   @Test
-  void everySettingBelongsToOneGroup() {
-    assertThat(names(HelpGroup.SETTINGS, true))
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.concat(SettingKeys.all().stream(), Stream.of(SettingKeys.CONFIG))
-                .filter(key -> !key.isSecret())
-                .map(SettingKey::name)
-                .toList());
+  void completeHelpListsEverySettingByTopic() {
     run("help", "all", "start");
     assertThat(listed(OPTION)).isEqualTo(optionsOfStart(true));
   }
@@ -110,7 +106,7 @@ class RootCommandTest {
   void completionKnowsEveryCommandAndSetting() {
     run("completion", "bash");
 
-    assertThat(out()).contains(SettingKeys.all().stream().map(SettingKey::flag).toList());
+    assertThat(out()).contains(SettingTopic.allKeys().stream().map(SettingKey::flag).toList());
     assertThat(out())
         .contains(names(HelpGroup.COMMANDS, true).stream().map(name -> "=(" + name + ")").toList());
   }
@@ -137,7 +133,7 @@ class RootCommandTest {
   void everySettingIsAnOptionOfStartAndRestore() {
     for (String command : List.of("help all start", "help all restore region")) {
       run(command.split(" ", -1));
-      assertThat(out()).contains(SettingKeys.all().stream().map(SettingKey::flag).toList());
+      assertThat(out()).contains(SettingTopic.allKeys().stream().map(SettingKey::flag).toList());
       assertThat(out()).contains("--config=FILE", "(default: 8000)").doesNotContain("{default}");
     }
   }

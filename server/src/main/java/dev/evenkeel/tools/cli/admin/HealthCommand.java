@@ -51,7 +51,7 @@ public final class HealthCommand implements Callable<Integer> {
   }
 
   private StatusClient configured() throws CommandException {
-    Settings settings = options.reader(context).read();
+    Settings settings = options.read(context);
     if (settings.port() == 0) {
       throw CommandException.usage(
           "cannot locate a node that is configured with port 0; pass --endpoint");

@@ -3,7 +3,6 @@ package dev.evenkeel.tools.cli.admin;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.MonitoringSettings;
-import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
@@ -72,7 +71,7 @@ public final class LogLevelCommand extends ClientCommand {
       }
       return cluster.read("ListLogLevels");
     }
-    String label = MonitoringSettings.level(new SettingValue("LEVEL", level)).label();
+    String label = MonitoringSettings.LOG_LEVEL.parse("LEVEL", level).label();
     return node == null
         ? cluster.read("SetLogLevel", "Level", label)
         : cluster.read("SetLogLevel", "Level", label, "Node", node);

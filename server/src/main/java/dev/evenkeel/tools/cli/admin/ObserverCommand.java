@@ -2,7 +2,6 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.tools.canary.Canary;
@@ -64,9 +63,7 @@ abstract class ObserverCommand extends ClientCommand {
     List<Transport.Endpoint> all = new ArrayList<>();
     all.add(new Transport.Endpoint(client.target().endpoint().toString(), ""));
     for (String url : also) {
-      all.add(
-          new Transport.Endpoint(
-              MonitoringSettings.endpoint(new SettingValue("--also", url)).toString(), ""));
+      all.add(new Transport.Endpoint(new SettingValue("--also", url).endpoint().toString(), ""));
     }
     return all;
   }

@@ -2,7 +2,6 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MonitoringSettings;
-import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.tools.push.Alertmanager;
@@ -31,13 +30,13 @@ final class ReceiverOptions {
   /// For a process that keeps running: rejects credentials in flags, and defaults to the variables
   /// of the server's settings.
   void takeSecretsFrom(Map<String, String> variables) throws CommandException {
-    SettingKeys.ALARM_WEBHOOK.requireNoSecretIn(String.valueOf(webhook));
-    SettingKeys.ALERTMANAGER.requireNoSecretIn(String.join(",", alertmanagers));
-    String url = variables.getOrDefault(SettingKeys.ALARM_WEBHOOK.variable(), "");
+    MonitoringSettings.ALARM_WEBHOOK.requireNoSecretIn(String.valueOf(webhook));
+    MonitoringSettings.ALERTMANAGER.requireNoSecretIn(String.join(",", alertmanagers));
+    String url = variables.getOrDefault(MonitoringSettings.ALARM_WEBHOOK.variable(), "");
     if (webhook == null && !url.isEmpty()) {
       webhook = url;
     }
-    String urls = variables.getOrDefault(SettingKeys.ALERTMANAGER.variable(), "");
+    String urls = variables.getOrDefault(MonitoringSettings.ALERTMANAGER.variable(), "");
     if (alertmanagers.isEmpty() && !urls.isEmpty()) {
       alertmanagers = List.of(urls.split(",", -1));
     }
@@ -46,15 +45,13 @@ final class ReceiverOptions {
   @Nullable AlarmReceiver webhook(String region) throws CommandException {
     return webhook == null
         ? null
-        : new Webhook(MonitoringSettings.url(new SettingValue("--alarm-webhook", webhook)), region);
+        : new Webhook(new SettingValue("--alarm-webhook", webhook).url(), region);
   }
 
   List<AlarmReceiver> alertmanagers(String region) throws CommandException {
     List<AlarmReceiver> all = new ArrayList<>();
     for (String url : alertmanagers) {
-      all.add(
-          new Alertmanager(
-              MonitoringSettings.url(new SettingValue("--alertmanager", url)), region));
+      all.add(new Alertmanager(new SettingValue("--alertmanager", url).url(), region));
     }
     return all;
   }

@@ -3,7 +3,7 @@ package dev.evenkeel.tools.cli.init;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
@@ -384,7 +384,7 @@ record ClusterDirectory(
       String data = of(node).resolve("data").toAbsolutePath().toString();
       stores.add(
           launcher.accessKeys(
-              SettingsReader.ofFlags(Map.of(SettingKeys.DATA_DIR.name(), data)).read()));
+              SettingsReader.readFlags(Map.of(ServerSettings.DATA_DIR.name(), data))));
     }
     AccessKey key = stores.getFirst().add(grant);
     for (AccessKeys other : stores) {

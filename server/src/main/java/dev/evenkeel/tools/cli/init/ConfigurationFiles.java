@@ -2,7 +2,7 @@ package dev.evenkeel.tools.cli.init;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.tools.cli.init.Machine.Role;
 import java.nio.file.Path;
@@ -110,7 +110,7 @@ record ConfigurationFiles(Inventory inventory) {
         """,
         key.id(),
         key.secret(),
-        inventory.settings().get(SettingKeys.REGION.name()),
+        inventory.settings().get(ServerSettings.REGION.name()),
         shellWord(inventory.endpoint()),
         shellWord(authority.toString()));
   }

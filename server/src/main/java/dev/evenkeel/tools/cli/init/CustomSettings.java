@@ -1,7 +1,7 @@
 package dev.evenkeel.tools.cli.init;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.config.SettingsReader;
+import dev.evenkeel.config.SettingsFile;
 import dev.evenkeel.tools.cli.init.Machine.Role;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ record CustomSettings(SortedMap<String, String> copied, SortedSet<String> skippe
     List<String> generated =
         new ConfigurationFiles(directory.inventory()).server(machine, true).lines().toList();
     Map<String, String> custom = new TreeMap<>();
-    SettingsReader.valuesIn(home.resolve(ClusterDirectory.SETTINGS))
+    SettingsFile.read(home.resolve(ClusterDirectory.SETTINGS))
         .forEach((name, setting) -> {
           String value = setting.value().replace(home + "/", DIRECTORY + "/");
           if (!IDENTITY.contains(name)

@@ -1,9 +1,14 @@
 package dev.evenkeel.tools.cli.init;
 
 import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.BackupSettings;
+import dev.evenkeel.config.CapacitySettings;
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.EncryptionSettings;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.NodeSettings;
+import dev.evenkeel.config.SecuritySettings;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -118,7 +123,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         names = "--region",
         paramLabel = "NAME",
         description = "Region name used in ARNs and signatures (default: local).")
-    private String region = SettingKeys.REGION.defaultValue();
+    private String region = ServerSettings.REGION.defaultValue();
 
     @Option(
         names = "--archive",
@@ -187,7 +192,9 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
       Inventory inventory = new Inventory(settings());
       machines.addTo(inventory);
-      SettingsReader.ofFlags(inventory.settings()).read().sites().requireAmong(inventory.zones());
+      NodeSettings.requireAmong(
+          SettingsReader.readFlags(inventory.settings()).get(NodeSettings.LEADER_ZONES),
+          inventory.zones());
       @Nullable KeptCa kept = keptCa();
       if (archive.isEmpty() != hasNoArchive) {
         throw CommandException.usage(
@@ -215,14 +222,14 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     /// to this machine, not to the cluster, so they are ignored.
     private Map<String, String> settings() throws CommandException {
       Map<String, String> settings = new LinkedHashMap<>();
-      settings.put(SettingKeys.REGION.name(), region);
+      settings.put(ServerSettings.REGION.name(), region);
       // AWS takes at least minutes to delete an expired item, and some libraries depend on that.
-      settings.put(SettingKeys.TTL_DELAY.name(), "15m");
-      settings.put(SettingKeys.PRIVATE_MONITORING.name(), "true");
-      settings.put(SettingKeys.ARCHIVE.name(), archive);
-      settings.put(SettingKeys.ARCHIVE_ENDPOINT.name(), archiveEndpoint);
+      settings.put(CapacitySettings.TTL_DELAY.name(), "15m");
+      settings.put(SecuritySettings.PRIVATE_MONITORING.name(), "true");
+      settings.put(BackupSettings.ARCHIVE.name(), archive);
+      settings.put(BackupSettings.ARCHIVE_ENDPOINT.name(), archiveEndpoint);
       settings.put(
-          SettingKeys.ENCRYPTION_KEYS.name(),
+          EncryptionSettings.ENCRYPTION_KEYS.name(),
           encryptionKeys.isEmpty()
               ? ""
               : new SettingValue("--encryption-keys", encryptionKeys)
@@ -230,11 +237,11 @@ public abstract sealed class InitCommand implements Callable<Integer> {
                   .toAbsolutePath()
                   .toString());
       if (!zoneRoundTrip.isEmpty()) {
-        settings.put(SettingKeys.ZONE_ROUND_TRIP.name(), zoneRoundTrip);
+        settings.put(NodeSettings.ZONE_ROUND_TRIP.name(), zoneRoundTrip);
       }
-      settings.put(SettingKeys.LEADER_ZONES.name(), leaderZones);
+      settings.put(NodeSettings.LEADER_ZONES.name(), leaderZones);
       if (hasEncryptedVolumes) {
-        settings.put(SettingKeys.ENCRYPTED_VOLUMES.name(), "true");
+        settings.put(EncryptionSettings.ENCRYPTED_VOLUMES.name(), "true");
       }
       for (Map.Entry<String, String> setting : settings.entrySet()) {
         if (setting.getValue().chars().anyMatch(Character::isISOControl)) {
@@ -242,10 +249,10 @@ public abstract sealed class InitCommand implements Callable<Integer> {
               "--" + setting.getKey() + " must not contain control characters");
         }
       }
-      if (SettingsReader.ofFlags(settings).read().archive()
+      if (SettingsReader.readFlags(settings).archive()
               instanceof ArchiveLocation.Directory directory
           && !archive.isEmpty()) {
-        settings.put(SettingKeys.ARCHIVE.name(), "file:" + directory.path());
+        settings.put(BackupSettings.ARCHIVE.name(), "file:" + directory.path());
       }
       settings.values().removeIf(String::isEmpty);
       return settings;

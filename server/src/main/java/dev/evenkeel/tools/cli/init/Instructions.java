@@ -1,6 +1,6 @@
 package dev.evenkeel.tools.cli.init;
 
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.BackupSettings;
 import dev.evenkeel.tools.cli.init.Machine.Role;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.TextTable;
@@ -61,7 +61,7 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
               + String.join(" and ", inventory.zones()));
     }
     if (!isLocal()) {
-      String archive = inventory.settings().getOrDefault(SettingKeys.ARCHIVE.name(), "");
+      String archive = inventory.settings().getOrDefault(BackupSettings.ARCHIVE.name(), "");
       if (archive.startsWith("file:")) {
         print("Mount the archive on every machine, and add it to the service's ReadWritePaths.");
       } else if (!archive.isEmpty()) {

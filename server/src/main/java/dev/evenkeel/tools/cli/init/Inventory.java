@@ -1,8 +1,7 @@
 package dev.evenkeel.tools.cli.init;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.config.SettingKeys;
-import dev.evenkeel.config.SettingValue;
+import dev.evenkeel.config.NodeSettings;
 import dev.evenkeel.tools.cli.init.Machine.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -175,7 +174,7 @@ final class Inventory {
   private static String zone(String argument, @Nullable String named, @Nullable String assigned)
       throws CommandException {
     if (named != null) {
-      return SettingKeys.ZONE.parser().parse(new SettingValue(argument, named));
+      return NodeSettings.ZONE.parse(argument, named);
     }
     if (assigned == null) {
       throw CommandException.usage("'" + argument + "' needs a zone; write ZONE@" + argument);

@@ -3,7 +3,8 @@ package dev.evenkeel.tools.cli.init;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.EncryptionSettings;
+import dev.evenkeel.config.SecuritySettings;
 import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
@@ -30,8 +31,8 @@ record SharedSecrets(@Nullable String keyFile, @Nullable String proxySecret) {
   private static final String OWN_KEY_FILE = "archive.keys";
 
   private static final String OWN_PROXY_SECRET = "tls/proxy.secret";
-  private static final String KEYS_SETTING = SettingKeys.ENCRYPTION_KEYS.name();
-  private static final String PROXY_SETTING = SettingKeys.PROXY_SECRET_FILE.name();
+  private static final String KEYS_SETTING = EncryptionSettings.ENCRYPTION_KEYS.name();
+  private static final String PROXY_SETTING = SecuritySettings.PROXY_SECRET_FILE.name();
   private static final int PROXY_SECRET_BYTES = 20;
 
   /// The line of a configuration file that names the proxy secret.
@@ -49,7 +50,7 @@ record SharedSecrets(@Nullable String keyFile, @Nullable String proxySecret) {
       Map<String, String> settings = new HashMap<>(inventory.settings());
       settings.put(KEYS_SETTING, root.resolve(KEY_FILE).toAbsolutePath().toString());
       try {
-        var _ = SettingsReader.ofFlags(settings).read();
+        var _ = SettingsReader.readFlags(settings);
       } catch (CommandException _) {
         throw CommandException.usage(
             root + " must be outside the archive and any data directory; pass another --dir");

@@ -2,7 +2,6 @@ package dev.evenkeel.tools.cli.rollout;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.NodeUrls;
@@ -185,7 +184,7 @@ public final class RolloutCommand extends RolloutRunner {
       throws ClientException, CommandException, InterruptedException {
     Set<Member> named = new LinkedHashSet<>();
     for (String url : routers) {
-      named.add(Member.router(MonitoringSettings.endpoint(new SettingValue("--router", url))));
+      named.add(Member.router(new SettingValue("--router", url).endpoint()));
     }
     ClusterClient cluster = cluster(target, target.endpoint().toString());
     ClusterClient.Identity identity = cluster.identity();

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.tools.cli.shell.Version;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -94,7 +95,9 @@ public final class Banner {
     return switch (keys) {
       case 0 ->
           "no access keys: accepts any credentials"
-              + (settings.access().allowsAnonymous() ? " (allow-anonymous)" : ", loopback only");
+              + (settings.get(TestSettings.ALLOW_ANONYMOUS)
+                  ? " (allow-anonymous)"
+                  : ", loopback only");
       case 1 -> "signed requests only (1 access key)";
       default -> "signed requests only (" + keys + " access keys)";
     };

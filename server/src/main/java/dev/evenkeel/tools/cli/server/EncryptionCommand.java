@@ -1,8 +1,10 @@
 package dev.evenkeel.tools.cli.server;
 
+import dev.evenkeel.config.BackupSettings;
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.EncryptionSettings;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
@@ -154,11 +156,11 @@ public final class EncryptionCommand {
     private SettingOptions options =
         new SettingOptions(
             List.of(
-                SettingKeys.DATA_DIR,
-                SettingKeys.ARCHIVE,
-                SettingKeys.ARCHIVE_ENDPOINT,
-                SettingKeys.ENCRYPTION_KEYS,
-                SettingKeys.ENCRYPTION_KEYS_COMMAND));
+                ServerSettings.DATA_DIR,
+                BackupSettings.ARCHIVE,
+                BackupSettings.ARCHIVE_ENDPOINT,
+                EncryptionSettings.ENCRYPTION_KEYS,
+                EncryptionSettings.ENCRYPTION_KEYS_COMMAND));
 
     OnArchive(Launcher launcher, CommandContext context) {
       this.launcher = launcher;
@@ -169,9 +171,11 @@ public final class EncryptionCommand {
 
     @Override
     public Integer call() throws CommandException {
-      Settings settings = options.reader(context).read();
+      Settings settings = options.read(context);
       try (Lifecycle lifecycle = new Lifecycle()) {
-        return run(launcher.census(settings, lifecycle), settings.protection().keys().load());
+        return run(
+            launcher.census(settings, lifecycle),
+            settings.get(EncryptionSettings.ENCRYPTION_KEYS).load());
       } catch (IOException e) {
         throw CommandException.failure(RecoverCommand.reason(e));
       }

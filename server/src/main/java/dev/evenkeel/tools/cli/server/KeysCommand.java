@@ -1,8 +1,9 @@
 package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.EncryptionSettings;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKey;
@@ -48,9 +49,9 @@ public final class KeysCommand {
     private SettingOptions options =
         new SettingOptions(
             List.of(
-                SettingKeys.DATA_DIR,
-                SettingKeys.ENCRYPTION_KEYS,
-                SettingKeys.ENCRYPTION_KEYS_COMMAND));
+                ServerSettings.DATA_DIR,
+                EncryptionSettings.ENCRYPTION_KEYS,
+                EncryptionSettings.ENCRYPTION_KEYS_COMMAND));
 
     KeysSubcommand(Launcher launcher, CommandContext context) {
       this.launcher = launcher;
@@ -66,7 +67,7 @@ public final class KeysCommand {
 
     /// A key in a new directory would seem to work, because the real server may accept any key.
     private void requireDirectory(Settings settings) throws CommandException {
-      boolean isNamed = settings.isConfigured(SettingKeys.DATA_DIR);
+      boolean isNamed = settings.isConfigured(ServerSettings.DATA_DIR);
       if (!Files.exists(settings.dataDirectory()) && !(isNamed && this instanceof Add)) {
         throw CommandException.failure(
             "data directory "
@@ -84,7 +85,7 @@ public final class KeysCommand {
 
     @Override
     public Integer call() throws CommandException {
-      Settings settings = options.reader(context).read();
+      Settings settings = options.read(context);
       requireDirectory(settings);
       try {
         @Nullable Feature needed = feature();

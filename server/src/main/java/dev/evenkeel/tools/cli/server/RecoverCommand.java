@@ -4,7 +4,7 @@ import static dev.evenkeel.tools.client.JsonText.object;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingTopic;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -77,7 +77,7 @@ public final class RecoverCommand implements Callable<Integer> {
   private @Nullable Path scratch;
 
   @Mixin private StoppedOption stopped = new StoppedOption();
-  @Mixin private SettingOptions options = new SettingOptions(SettingKeys.all());
+  @Mixin private SettingOptions options = new SettingOptions(SettingTopic.allKeys());
 
   public RecoverCommand(Launcher launcher, CommandContext context) {
     this.launcher = launcher;
@@ -93,7 +93,7 @@ public final class RecoverCommand implements Callable<Integer> {
       throw CommandException.usage("--json applies only to showing the plan");
     }
     Survivor.Options choices = new Survivor.Options(!ignoresArchive, scratch, stopped.nodes);
-    try (Survivor node = launcher.survivor(options.reader(context).read(), choices)) {
+    try (Survivor node = launcher.survivor(options.read(context), choices)) {
       for (Path each : reports) {
         read(each, node);
       }

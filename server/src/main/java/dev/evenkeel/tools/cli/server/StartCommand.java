@@ -2,12 +2,12 @@ package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.ServerSettings;
+import dev.evenkeel.config.SettingTopic;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.config.SettingsReader;
-import dev.evenkeel.config.SupervisorSettings;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public class StartCommand implements Callable<Integer> {
   private final Launcher launcher;
   private final CommandContext context;
 
-  @Mixin private SettingOptions options = new SettingOptions(SettingKeys.all());
+  @Mixin private SettingOptions options = new SettingOptions(SettingTopic.allKeys());
 
   StartCommand(Launcher launcher, CommandContext context) {
     this.launcher = launcher;
@@ -77,20 +77,19 @@ public class StartCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() throws CommandException, InterruptedException {
-    SettingsReader reader = options.reader(context);
-    Settings settings = reader.read();
-    SupervisorSettings supervision = reader.supervision();
+    Settings settings = options.read(context);
+    Duration stopWait = ServerSettings.stopWait(settings);
     if (onlyChecks()) {
       return check(settings);
     }
     ShutdownHook shutdown = ShutdownHook.onSignal(context.err());
-    if (supervision.exitsWithParent()) {
+    if (settings.get(ServerSettings.EXIT_WITH_PARENT)) {
       exitWhenParentExits();
     }
-    @Nullable ReadyFile ready =
-        supervision.readyFile() == null ? null : ReadyFile.prepare(supervision.readyFile());
+    @Nullable Path readyFile = settings.find(ServerSettings.READY_FILE);
+    @Nullable ReadyFile ready = readyFile == null ? null : ReadyFile.prepare(readyFile);
     try {
-      return run(settings, supervision.stopWait(), shutdown, ready);
+      return run(settings, stopWait, shutdown, ready);
     } finally {
       if (ready != null) {
         ready.remove();

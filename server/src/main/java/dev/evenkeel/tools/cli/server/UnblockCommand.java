@@ -2,7 +2,7 @@ package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingTopic;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import java.io.IOException;
@@ -29,7 +29,7 @@ public final class UnblockCommand implements Callable<Integer> {
   private boolean isConfirmed;
 
   @Mixin private StoppedOption stopped = new StoppedOption();
-  @Mixin private SettingOptions options = new SettingOptions(SettingKeys.all());
+  @Mixin private SettingOptions options = new SettingOptions(SettingTopic.allKeys());
 
   public UnblockCommand(Launcher launcher, CommandContext context) {
     this.launcher = launcher;
@@ -40,7 +40,7 @@ public final class UnblockCommand implements Callable<Integer> {
   public Integer call() throws CommandException {
     List<String> effects;
     try {
-      effects = launcher.unblock(options.reader(context).read(), stopped.nodes, isConfirmed);
+      effects = launcher.unblock(options.read(context), stopped.nodes, isConfirmed);
     } catch (IOException e) {
       throw CommandException.failure("cannot unblock: " + RecoverCommand.reason(e));
     }

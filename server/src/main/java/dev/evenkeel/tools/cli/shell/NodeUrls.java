@@ -1,7 +1,6 @@
 package dev.evenkeel.tools.cli.shell;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.cluster.ClusterClient;
@@ -29,8 +28,7 @@ public final class NodeUrls {
     Map<Integer, String> given = new TreeMap<>();
     for (Map.Entry<Integer, String> each : urls.entrySet()) {
       given.put(
-          each.getKey(),
-          MonitoringSettings.endpoint(new SettingValue("--node-url", each.getValue())).toString());
+          each.getKey(), new SettingValue("--node-url", each.getValue()).endpoint().toString());
     }
     return given;
   }

@@ -1,8 +1,10 @@
 package dev.evenkeel.tools.cli.shell;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.SettingKey;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingTopic;
+import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +26,7 @@ public final class SettingOptions {
 
   public SettingOptions(List<SettingKey<?>> keys) {
     keys.forEach(key -> options.put(key.name(), option(key)));
-    options.put(SettingKeys.CONFIG.name(), option(SettingKeys.CONFIG));
+    options.put(ServerSettings.CONFIG.name(), option(ServerSettings.CONFIG));
   }
 
   /// Values stay unparsed, because [SettingsReader] parses those of all sources in the same way.
@@ -49,14 +51,14 @@ public final class SettingOptions {
   /// Whether a flag, an environment variable or the default file configures a server.
   public boolean hasConfiguration(CommandContext context) {
     return options.values().stream().anyMatch(option -> !option.originalStringValues().isEmpty())
-        || Stream.concat(SettingKeys.all().stream(), Stream.of(SettingKeys.CONFIG))
+        || Stream.concat(SettingTopic.allKeys().stream(), Stream.of(ServerSettings.CONFIG))
             .map(SettingKey::variable)
             .anyMatch(context.variables()::containsKey)
-        || Files.exists(Path.of(SettingKeys.CONFIG.defaultValue()));
+        || Files.exists(Path.of(ServerSettings.CONFIG.defaultValue()));
   }
 
-  /// Returns a reader of the parsed flags, the environment and the configuration file.
-  public SettingsReader reader(CommandContext context) throws CommandException {
+  /// Reads the settings from the parsed flags, the environment and the configuration file.
+  public Settings read(CommandContext context) throws CommandException {
     Map<String, String> flags = new HashMap<>();
     options.forEach((name, option) -> {
       switch (option.<Object>getValue()) {
@@ -67,6 +69,6 @@ public final class SettingOptions {
         case null, default -> {}
       }
     });
-    return SettingsReader.open(flags, context.variables());
+    return SettingsReader.read(flags, context.variables());
   }
 }

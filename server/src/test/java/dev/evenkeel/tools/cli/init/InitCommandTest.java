@@ -7,7 +7,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.CapacitySettings;
+import dev.evenkeel.config.EncryptionSettings;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.MonitoringSettings;
+import dev.evenkeel.config.SecuritySettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.frontend.auth.AccessKey;
@@ -127,10 +131,11 @@ class InitCommandTest {
     init("add a@h4 --router a@h5").orFail();
     for (String name : List.of("node-1", "router-2", "node-4", "router-3")) {
       Settings settings = settings(root.resolve(name));
-      EncryptionKey active = requireNonNull(settings.protection().keys().load().active());
+      EncryptionKey active =
+          requireNonNull(settings.get(EncryptionSettings.ENCRYPTION_KEYS).load().active());
       assertThat(read("ca/archive.keys")).contains(active.id());
-      assertThat(settings.access().isMonitoringPrivate()).isTrue();
-      assertThat(read(HAPROXY)).contains(settings.access().transport().proxySecrets().getFirst());
+      assertThat(settings.get(SecuritySettings.PRIVATE_MONITORING)).isTrue();
+      assertThat(read(HAPROXY)).contains(settings.secrets().ofProxies().getFirst());
     }
     AccessKey reader =
         new NodeLauncher().accessKeys(settings(root.resolve("node-3"))).list().getLast();
@@ -152,7 +157,7 @@ class InitCommandTest {
 
     Path own = directory.resolve("own");
     InitRun.init(own, "h1 --encryption-keys /etc/keys").orFail();
-    assertThat(settings(own.resolve("node-1")).protection().keys())
+    assertThat(settings(own.resolve("node-1")).get(EncryptionSettings.ENCRYPTION_KEYS))
         .isEqualTo(new KeySource.File(Path.of("/etc/keys")));
     assertThat(own.resolve("ca/archive.keys")).doesNotExist();
   }
@@ -177,9 +182,9 @@ class InitCommandTest {
 
     for (String name : List.of("node-1", "node-2")) {
       Settings settings = settings(root.resolve(name));
-      assertThat(read(HAPROXY)).contains(settings.access().transport().proxySecrets().getFirst());
-      assertThat(settings.access().isMonitoringPrivate()).isFalse();
-      assertThat(settings.protection().keys()).isEqualTo(new KeySource.None());
+      assertThat(read(HAPROXY)).contains(settings.secrets().ofProxies().getFirst());
+      assertThat(settings.get(SecuritySettings.PRIVATE_MONITORING)).isFalse();
+      assertThat(settings.get(EncryptionSettings.ENCRYPTION_KEYS)).isEqualTo(new KeySource.None());
     }
   }
 
@@ -197,7 +202,7 @@ class InitCommandTest {
         .hasToString("{1=10.0.0.1:9000, 2=db2.example.com:9000, 3=[fd00::3]:9000}");
     assertThat(node.region()).isEqualTo("eu-1");
     assertThat(node.archive()).isEqualTo(new ArchiveLocation.Bucket("backups", "orders", null));
-    assertThat(node.monitoring().loadBalancers())
+    assertThat(node.get(MonitoringSettings.LOAD_BALANCER))
         .containsExactly(URI.create("https://db.example.com"));
   }
 
@@ -516,8 +521,8 @@ class InitCommandTest {
     for (String name : List.of("node-3", "router-1")) {
       Settings added = settings(root.resolve(name));
       assertThat(added.region()).isEqualTo("west");
-      assertThat(added.tablesMax()).isEqualTo(7);
-      assertThat(added.access().auditLog()).isEqualTo(root.resolve(name + "/my audit"));
+      assertThat(added.get(CapacitySettings.TABLES_MAX)).isEqualTo(7);
+      assertThat(added.get(SecuritySettings.AUDIT_LOG)).isEqualTo(root.resolve(name + "/my audit"));
     }
     assertThat(read("node-3/evenkeel.properties"))
         .containsOnlyOnce("data-dir=")
@@ -548,9 +553,8 @@ class InitCommandTest {
   }
 
   private static Settings settings(Path machine) throws Exception {
-    return SettingsReader.open(
-            Map.of("config", machine.resolve("evenkeel.properties").toString()), Map.of())
-        .read();
+    return SettingsReader.read(
+        Map.of("config", machine.resolve("evenkeel.properties").toString()), Map.of());
   }
 
   private String read(String name) throws IOException {
