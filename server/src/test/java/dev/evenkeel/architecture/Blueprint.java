@@ -260,7 +260,7 @@ final class Blueprint {
         "com.github.luben.zstd",
         Set.of("service.archive", "service.globaltable.peer", "service.transfer"));
     LIBRARIES.put("com.amazon.ion", Set.of("frontend.format"));
-    LIBRARIES.put("software.amazon.awssdk", Set.of("platform.runtime"));
+    LIBRARIES.put("software.amazon.awssdk", Set.of("platform.runtime", "tools.client"));
     LIBRARIES.put(
         "tools.jackson",
         Set.of(

@@ -1,13 +1,18 @@
 package dev.evenkeel.tools.client;
 
+import static software.amazon.awssdk.profiles.ProfileFile.Type.CONFIGURATION;
+import static software.amazon.awssdk.profiles.ProfileFile.Type.CREDENTIALS;
+
 import dev.evenkeel.platform.text.StrictText;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.profiles.ProfileFile;
 
 /// Credentials and region, resolved as the AWS CLI does: from environment variables, then
 /// `~/.aws/credentials`, then `~/.aws/config`.
@@ -18,17 +23,25 @@ import org.jspecify.annotations.Nullable;
 /// @param credentials the credentials, or null if none are configured
 /// @param region the region, or null if none is configured
 public record Profile(@Nullable Credentials credentials, @Nullable String region) {
+  /// The SDK warns about sections that only the AWS CLI knows, such as `[plugins]`. A logger keeps
+  /// its level only while it is referenced.
+  private static final Logger SDK_LOG = Logger.getLogger(ProfileFile.class.getPackageName());
+
+  static {
+    SDK_LOG.setLevel(Level.SEVERE);
+  }
+
   /// @param variables the environment variables
   /// @param requested the profile that the user specified, or null for the default
   /// @throws IOException if a file cannot be read or the specified profile does not exist
   public static Profile find(Map<String, String> variables, @Nullable String requested)
       throws IOException {
     String name = requested != null ? requested : variables.getOrDefault("AWS_PROFILE", "default");
-    Map<String, String> properties = new LinkedHashMap<>();
-    boolean isKnown = readFiles(variables, name, properties);
-    if (requested != null && !isKnown) {
+    Optional<Map<String, String>> found = read(variables, name);
+    if (requested != null && found.isEmpty()) {
       throw new IOException("profile '" + requested + "' not found in ~/.aws");
     }
+    Map<String, String> properties = found.orElse(Map.of());
     Credentials fromFiles =
         credentials(properties, "aws_access_key_id", "aws_secret_access_key", "aws_session_token");
     Credentials fromVariables =
@@ -52,21 +65,17 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
   /// Returns a profile's settings from both files, or an empty map if it does not exist.
   public static Map<String, String> settings(Map<String, String> variables, String name)
       throws IOException {
-    Map<String, String> properties = new LinkedHashMap<>();
-    readFiles(variables, name, properties);
-    return properties;
+    return read(variables, name).orElse(Map.of());
   }
 
-  /// @return whether either file contains the profile
-  private static boolean readFiles(
-      Map<String, String> variables, String name, Map<String, String> properties)
+  private static Optional<Map<String, String>> read(Map<String, String> variables, String name)
       throws IOException {
-    String home = variables.getOrDefault("HOME", variables.getOrDefault("USERPROFILE", ""));
-    boolean isConfigured =
-        read(file(variables, "AWS_CONFIG_FILE", home, "config"), name, properties);
-    return read(
-            file(variables, "AWS_SHARED_CREDENTIALS_FILE", home, "credentials"), name, properties)
-        || isConfigured;
+    return ProfileFile.aggregator()
+        .addFile(parse(file(variables, "AWS_SHARED_CREDENTIALS_FILE", "credentials"), CREDENTIALS))
+        .addFile(parse(file(variables, "AWS_CONFIG_FILE", "config"), CONFIGURATION))
+        .build()
+        .profile(name)
+        .map(profile -> profile.properties());
   }
 
   private static @Nullable String first(@Nullable String one, @Nullable String other) {
@@ -83,7 +92,8 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
   }
 
   private static @Nullable Path file(
-      Map<String, String> variables, String variable, String home, String defaultName) {
+      Map<String, String> variables, String variable, String defaultName) {
+    String home = variables.getOrDefault("HOME", variables.getOrDefault("USERPROFILE", ""));
     String named = variables.getOrDefault(variable, "");
     if (!named.isEmpty()) {
       return named.startsWith("~/") && !home.isEmpty()
@@ -93,32 +103,15 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
     return home.isEmpty() ? null : Path.of(home, ".aws", defaultName);
   }
 
-  /// Adds a profile's properties to `into`.
-  ///
-  /// @return whether the file contains the profile
-  private static boolean read(@Nullable Path file, String profile, Map<String, String> into)
-      throws IOException {
-    if (file == null) {
-      return false;
-    }
-    String text;
+  private static ProfileFile parse(@Nullable Path file, ProfileFile.Type type) throws IOException {
+    String text =
+        file == null || !Files.exists(file)
+            ? ""
+            : StrictText.decode(file.toString(), Files.readAllBytes(file));
     try {
-      text = StrictText.decode(file.toString(), Files.readAllBytes(file));
-    } catch (NoSuchFileException _) {
-      return false;
+      return ProfileFile.builder().type(type).content(text).build();
+    } catch (IllegalArgumentException e) {
+      throw new IOException("cannot parse " + file + ": " + e.getMessage(), e);
     }
-    boolean found = false;
-    boolean inProfile = false;
-    for (String line : text.lines().map(String::strip).toList()) {
-      int equals = line.indexOf('=');
-      if (line.startsWith("[")) {
-        String section = line.replaceAll("[\\[\\]]", "").strip();
-        inProfile = section.equals(profile) || section.equals("profile " + profile);
-        found |= inProfile;
-      } else if (inProfile && equals > 0 && !line.startsWith("#")) {
-        into.put(line.substring(0, equals).strip(), line.substring(equals + 1).strip());
-      }
-    }
-    return found;
   }
 }

@@ -76,6 +76,15 @@ class ProfileTest {
   }
 
   @Test
+  void reportsTheLineOfAnErrorWithoutQuotingIt() throws IOException {
+    Path file = Files.writeString(home.resolve(".aws/credentials"), "[default]\nhunter2\n");
+    assertThatThrownBy(() -> Profile.find(variables, null))
+        .isInstanceOf(IOException.class)
+        .hasMessageContainingAll(file.toString(), "line 2")
+        .hasMessageNotContaining("hunter2");
+  }
+
+  @Test
   void reportsUnusableProfile() {
     assertThatThrownBy(() -> Profile.find(variables, "wrok")).hasMessageContaining("'wrok'");
     assertThatThrownBy(() -> Profile.find(variables, "sso"))
