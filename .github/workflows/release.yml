@@ -17,7 +17,7 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends binutils ca-certificates curl git libatomic1 make maven python3
+          apt-get install --yes --no-install-recommends binutils ca-certificates curl git libatomic1 make python3
       - uses: actions/checkout@v7
         with:
           persist-credentials: false

@@ -36,7 +36,6 @@ class LauncherScriptTest {
   private static final String MAVEN =
       """
       #!/bin/sh
-      test "$1" != --version || exec echo "Apache Maven 3.10.0"
       echo "[INFO] --- maven-compiler-plugin:1:compile"
       test ! -e "$PWD/broken" || exit 1
       for argument; do
@@ -47,6 +46,7 @@ class LauncherScriptTest {
       """;
 
   @TempDir private Path directory;
+  private String maven = "";
   private final Map<String, String> variables = new HashMap<>();
 
   /// @param out standard output
@@ -76,7 +76,10 @@ class LauncherScriptTest {
         Files.copy(script, directory.resolve("scripts").resolve(script.getFileName()));
       }
     }
-    program("bin/mvn", MAVEN);
+    String version =
+        Files.readString(PROJECT.resolve(WRAPPER)).replaceAll("(?s).*/(\\S+)-bin.*", "$1");
+    maven = ".m2/wrapper/dists/" + version + "/hash/bin/mvn";
+    program(maven, MAVEN);
     program("jdk/bin/java", "#!/bin/sh\necho \"$@\"\n");
     program("jdk/bin/javac", "#!/bin/sh\n");
     program("jdk/bin/jar", "#!/bin/sh\nmkdir -p $4\n: >$4/some.so\n");
@@ -165,7 +168,7 @@ class LauncherScriptTest {
   void passesTheProxyToMavenAndLeavesNoPassword() throws Exception {
     variables.put("HTTPS_PROXY", "http://me:a%40%3C&@proxy.invalid:3128/");
     variables.put("NO_PROXY", "mirror.invalid, .test");
-    program("bin/mvn", MAVEN + "[ $1 = --settings ] && cp $2 received\n");
+    program(maven, MAVEN + "[ $1 = --settings ] && cp $2 received\n");
     assertThat(run("start").code()).isZero();
     assertThat(directory.resolve("target")).isDirectoryNotContaining("glob:**/proxy*");
     assertThat(directory.resolve("received"))
@@ -177,7 +180,8 @@ class LauncherScriptTest {
   @Test
   void fetchesMavenWithTheWrapperAndChecksItsPinnedChecksum() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/curl")), "curl is not installed");
-    program("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.16\n");
+    Files.delete(directory.resolve(maven));
+    program("bin/mvn", MAVEN);
     Path properties = directory.resolve(WRAPPER);
     String path = Files.readString(properties).replaceAll("(?s).*/maven2/(\\S+).*", "$1");
     program(path, "not the archive that was pinned");
@@ -267,7 +271,7 @@ class LauncherScriptTest {
 
   @Test
   void reportsMissingToolInOneLine() throws Exception {
-    Files.delete(directory.resolve("bin/mvn"));
+    Files.delete(directory.resolve(maven));
     variables.put("PATH", directory.resolve("bin") + ":" + bareTools());
     assertRejected(run("start"), "Maven");
     // Require JDK 99, because the script would find this machine's JDK 25 in a standard location.
@@ -277,10 +281,8 @@ class LauncherScriptTest {
   }
 
   @Test
-  void fetchesToolsThatDoNotFitAndKeepsOnlyVerifiedDownloads() throws Exception {
+  void fetchesAMissingJdkAndKeepsOnlyVerifiedDownloads() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/curl")), "curl is not installed");
-    program("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.16\n");
-    program("jdk/bin/mvn", MAVEN);
     Path search = directory.resolve("scripts/find-java");
     Files.writeString(search, Files.readString(search).replace("wanted=25", "wanted=99"));
     byte[] archive =
@@ -288,25 +290,21 @@ class LauncherScriptTest {
             .start()
             .getInputStream()
             .readAllBytes();
-    for (var each : Map.of("tool.sha256.txt", "SHA-256", "tool.sha512", "SHA-512").entrySet()) {
-      Files.writeString(
-          directory.resolve(each.getKey()),
-          HexFormat.of().formatHex(MessageDigest.getInstance(each.getValue()).digest(archive))
-              + "  tool\n");
-    }
+    Files.writeString(
+        directory.resolve("tool.sha256.txt"),
+        HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(archive))
+            + "  tool\n");
     HttpServer mirror = mirror();
     try {
       String url = "http://127.0.0.1:" + mirror.getAddress().getPort() + "/tool";
-      variables.putAll(
-          Map.of("EVENKEEL_NO_DOWNLOADS", "", "EVENKEEL_JDK_URL", url, "EVENKEEL_MAVEN_URL", url));
+      variables.putAll(Map.of("EVENKEEL_NO_DOWNLOADS", "", "EVENKEEL_JDK_URL", url));
       assertThat(run("start").err()).contains("cannot download");
       Files.write(directory.resolve("tool"), Arrays.copyOf(archive, archive.length / 2));
       assertThat(run("start").err()).contains("does not match its checksum");
       assertThat(directory.resolve(".cache/evenkeel/tools")).isEmptyDirectory();
 
       Files.write(directory.resolve("tool"), archive);
-      assertThat(run("start").err())
-          .contains("no JDK 99 found; downloading", "later found; downloading");
+      assertThat(run("start").err()).contains("no JDK 99 found; downloading");
     } finally {
       mirror.stop(0);
     }
@@ -335,6 +333,7 @@ class LauncherScriptTest {
         new ProcessBuilder("/bin/bash", "-c", "unset HOME; test -w ~").start().waitFor() == 0,
         "this user has no writable home directory");
     variables.remove("HOME");
+    variables.put("MAVEN_USER_HOME", directory.resolve(".m2").toString());
     assertThat(run("start").code()).isZero();
   }
 
