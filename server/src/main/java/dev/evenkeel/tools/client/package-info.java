@@ -10,9 +10,8 @@
 ///
 /// - Requests and responses are `AttributeValue` trees that contain only maps, lists, strings,
 ///   numbers, Booleans and nulls. They represent JSON without losing numeric precision.
-/// - [DynamoClient] is blocking and not thread-safe. It is optimized for short-lived commands: a
-///   first request with the JDK's older `HttpURLConnection` takes a third of the CPU time of
-///   `java.net.http` or Netty (0.27 s versus 0.86 s and 0.96 s, including JVM startup).
+/// - [DynamoClient] is blocking and not thread-safe. It uses `HttpURLConnection`, because a short
+///   command takes more CPU time with `HttpClient`; see `docs/decisions/http-clients.md`.
 /// - [Signer] signs requests. The load generator uses it too.
 /// - Transient failures (throttling, lost connections, server errors) are retried until the
 ///   client's retry timeout. Any other failure is a [ClientException] that carries DynamoDB's error
