@@ -141,8 +141,9 @@ class ImportInputsTest extends NodeCommands {
     assertFails("PK\3\4....xl/workbook.xml", "this is an Excel workbook; save it as CSV");
     assertFails("{\0'\0i\0d\0'\0:\0001\0}\0", "line 1: invalid UTF-8");
     assertFails("[\n{'id':'1'},\n{'id':'2'},\n]", "line 3: trailing comma before ]");
-    assertThat(importText("[{'id':'a'},\n{'id':'b','m':{'x':1}},'v':2},\n{'id':'c'}]"))
-        .isEqualTo(2);
+    assertFails(
+        "[{'id':'a'},\n{'id':'b','m':{'x':1}},'v':2},\n{'id':'c'}]",
+        "line 2: missing comma between array elements, or a stray bracket");
     assertFails("[\n{'id':'1'}\n{'id':'2'}]", "line 3: missing comma");
     assertFails("[\n{'id':'1'}", "line 2: the file ends before the closing ]");
     assertThat(items()).isEmpty();

@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Splits JSON or Ion text into records without parsing them, so that an invalid or oversized
 /// record can be rejected and the next one still read. Memory use is bounded by [SizeLimits].
+///
+/// A bulk put resumes at a count of records that includes the rejected ones, possibly on a node of
+/// another release. Splitting malformed text differently would therefore skip or repeat items.
 public final class RecordReader {
   private final TextCursor text;
   private final Syntax syntax;
@@ -21,9 +24,6 @@ public final class RecordReader {
 
   /// The line of a comma that no value has followed yet, or 0.
   private long commaLine;
-
-  /// A string that follows an object in an array, and has been read ahead.
-  private @Nullable TextRecord pending;
 
   /// What the text may contain.
   public enum Syntax {
@@ -58,17 +58,12 @@ public final class RecordReader {
   ///
   /// @throws SyntaxException if the start of the next record cannot be determined
   public @Nullable TextRecord next() throws IOException, SyntaxException {
-    if (pending != null) {
-      TextRecord string = pending;
-      pending = null;
-      return string;
-    }
     for (int next = peek(); next != TextCursor.END; next = peek()) {
       if (firstBracket == 0 && (next == '[' || next == '{')) {
         firstBracket = next;
       }
       if (syntax != Syntax.JSON_FILE || firstBracket != '[' || "[],".indexOf(next) < 0) {
-        return arrays > 0 && next == '{' ? wholeObject() : record();
+        return record();
       }
       punctuation(text.take());
       if (endsWithArray && arrays == 0) {
@@ -84,21 +79,6 @@ public final class RecordReader {
     return null;
   }
 
-  /// Reads an element of an array. If a member follows it, a stray brace has closed it early.
-  private TextRecord wholeObject() throws IOException, SyntaxException {
-    TextRecord object = record();
-    if (peek() == ',') {
-      punctuation(text.take());
-    }
-    if (peek() == '"') {
-      pending = record();
-      if (peek() == ':') {
-        throw error(object.line(), "the object that starts here is closed before its last member");
-      }
-    }
-    return object;
-  }
-
   private TextRecord record() throws IOException, SyntaxException {
     startValue();
     needsComma = arrays > 0;
@@ -111,7 +91,7 @@ public final class RecordReader {
 
   private void startValue() throws SyntaxException {
     if (needsComma) {
-      throw error(text.line(), "missing comma between array elements");
+      throw error(text.line(), "missing comma between array elements, or a stray bracket");
     }
     commaLine = 0;
   }
