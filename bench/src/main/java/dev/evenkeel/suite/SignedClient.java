@@ -2,13 +2,11 @@ package dev.evenkeel.suite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.data.admin.AdminJson;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
-import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.util.function.Predicate;
 
@@ -33,8 +31,7 @@ record SignedClient(DynamoClient client) {
   /// Sends an admin request, and returns its response as a record.
   <T> T read(String operation, String body, Class<T> type) throws IOException {
     try {
-      return AdminJson.read(
-          type, Responses.members(JsonText.parse(send(DynamoClient.ADMIN + operation, body))));
+      return JsonRecords.read(type, send(DynamoClient.ADMIN + operation, body));
     } catch (SyntaxException e) {
       throw new IOException(e.reason(), e);
     }

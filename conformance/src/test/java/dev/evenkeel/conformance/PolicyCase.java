@@ -1,6 +1,6 @@
 package dev.evenkeel.conformance;
 
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.frontend.policy.ConditionKey;
 import dev.evenkeel.frontend.policy.Context;

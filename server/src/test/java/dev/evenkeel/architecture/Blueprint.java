@@ -66,7 +66,7 @@ final class Blueprint {
     // ApiException is an ExpectedException.
     allowOnly("data.model", "platform.telemetry", "platform.memory");
     allowOnly("data.codec", "platform.memory", "data.model");
-    allowOnly("data.text", "data.model");
+    allowOnly("data.text", "data.model", "platform.text");
     allow("data.admin", "data.text");
     allowOnly("data.stream", "data.model");
     allowOnly("data.expression", "data.codec", "data.model", "platform.memory");
@@ -265,7 +265,7 @@ final class Blueprint {
         "tools.jackson",
         Set.of(
             "platform.text",
-            "data.admin",
+            "data.text",
             "control.testing",
             "control.trigger",
             "frontend.http",

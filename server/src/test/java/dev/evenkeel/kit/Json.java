@@ -2,7 +2,7 @@ package dev.evenkeel.kit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.RequestList;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 /// The recorded requests, the strikes of faults, and short pages.
 class RequestsTest extends TestServerFixture {
   private static List<RequestList.Request> requests(AccessClient caller) throws SyntaxException {
-    return AdminJson.read(
-            RequestList.class, members(caller.call("EvenkeelAdmin_1.ListRequests", "{}")))
+    return JsonRecords.read(
+            RequestList.class, caller.call("EvenkeelAdmin_1.ListRequests", "{}").ok().body())
         .requests();
   }
 

@@ -7,7 +7,6 @@ import dev.evenkeel.control.availability.AvailabilityReport;
 import dev.evenkeel.control.availability.History;
 import dev.evenkeel.control.availability.WindowRecord;
 import dev.evenkeel.control.membership.RegionView;
-import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.CanaryPlan;
 import dev.evenkeel.data.admin.CanaryResults;
 import dev.evenkeel.data.model.ApiException;
@@ -20,6 +19,7 @@ import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.data.monitoring.PathCounts;
 import dev.evenkeel.data.monitoring.Series;
 import dev.evenkeel.data.monitoring.WindowSegment;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
@@ -165,7 +165,7 @@ record AvailabilityOperations(
                     path.requests(),
                     path.failures(),
                     path.cause(),
-                    AdminJson.decimal(path.nanos() / 1e6 / path.requests(), 1)))
+                    JsonRecords.decimal(path.nanos() / 1e6 / path.requests(), 1)))
             .toList());
   }
 }

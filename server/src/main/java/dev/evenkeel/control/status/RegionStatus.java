@@ -4,9 +4,9 @@ import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.fleet.RegionFleet;
-import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.data.admin.StatusReport;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -216,7 +216,7 @@ public final class RegionStatus {
         job.number(),
         job.kind(),
         job.subject().table(),
-        job.subject().partition(),
+        job.subject().partition() == 0 ? "" : Long.toString(job.subject().partition()),
         job.subject().from(),
         job.subject().to(),
         job.state().label(),
@@ -236,7 +236,7 @@ public final class RegionStatus {
     return new StatusReport.Index(
         index.index(),
         index.table(),
-        AdminJson.decimal(index.backfillProgress(), 3),
+        JsonRecords.decimal(index.backfillProgress(), 3),
         index.backlog());
   }
 

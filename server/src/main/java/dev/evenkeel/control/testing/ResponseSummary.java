@@ -5,8 +5,6 @@ import dev.evenkeel.platform.text.JsonParsers;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
 
 /// What a client received, read from the response itself so that it holds for every operation.
 ///
@@ -15,18 +13,11 @@ import tools.jackson.core.json.JsonFactory;
 record ResponseSummary(@Nullable String error, @Nullable String message, long items) {
   static final ResponseSummary NONE = new ResponseSummary(null, null, 0);
 
-  private static final JsonParsers PARSERS =
-      new JsonParsers(options ->
-          options
-              .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-              .streamReadConstraints(
-                  StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build()));
-
   static ResponseSummary of(Response response, int messageCharsMax) {
     @Nullable String message = null;
     long items = 0;
     if (response.length() > "{}".length()) {
-      try (JsonParser in = PARSERS.open(response.body())) {
+      try (JsonParser in = JsonParsers.OF_ITEMS.open(response.body())) {
         in.nextToken();
         for (String name = in.nextName(); name != null; name = in.nextName()) {
           in.nextToken();

@@ -1,6 +1,6 @@
 package dev.evenkeel.control.trigger;
 
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.platform.text.JsonParsers;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -16,19 +16,12 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
 /// Matches records against a trigger's EventBridge patterns. Thread-safe.
 public final class EventFilter {
   public static final int PATTERN_CHARS_MAX = 4_096;
 
-  private static final JsonParsers PARSERS =
-      new JsonParsers(options ->
-          options
-              .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-              .streamReadConstraints(
-                  StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build()));
   private static final JsonFactory GENERATORS = new JsonFactory();
 
   /// Bounds the time that wildcards can add to each character of a record.
@@ -114,7 +107,7 @@ public final class EventFilter {
   /// thousands of others in memory.
   private String namedMembers(byte[] record) {
     StringWriter text = new StringWriter();
-    try (JsonParser in = PARSERS.open(record);
+    try (JsonParser in = JsonParsers.OF_ITEMS.open(record);
         JsonGenerator out = GENERATORS.createGenerator(ObjectWriteContext.empty(), text)) {
       while (in.nextToken() != null) {
         if (in.hasToken(JsonToken.PROPERTY_NAME)

@@ -1,6 +1,6 @@
 package dev.evenkeel.control.trigger;
 
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

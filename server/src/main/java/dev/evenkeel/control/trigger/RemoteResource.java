@@ -1,8 +1,8 @@
 package dev.evenkeel.control.trigger;
 
 import dev.evenkeel.data.model.ServiceArn;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.api.wire.JsonOut;
-import dev.evenkeel.frontend.api.wire.JsonTree;
 import dev.evenkeel.platform.environment.ServiceTransport;
 import java.io.IOException;
 import java.util.Map;

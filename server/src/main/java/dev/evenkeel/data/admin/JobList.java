@@ -1,5 +1,6 @@
 package dev.evenkeel.data.admin;
 
+import dev.evenkeel.data.text.JsonRecords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -7,20 +8,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param paceUntil when the pace returns to normal, or empty if it is normal
 
-public record JobList(String pace, String paceUntil, @AdminJson.Named("Jobs") List<Job> jobs) {
+public record JobList(String pace, String paceUntil, @JsonRecords.Named("Jobs") List<Job> jobs) {
   /// The response to `SetJobPace`.
   public record Pace(String pace, String paceUntil) {}
 
   /// A running or recently finished job. `/status` omits the optional members, and `ListJobs` those
   /// that are unknown.
   ///
-  /// @param partition a string in `ListJobs`, but a number in `/status`
+  /// @param partition empty if the job is not about one partition
   /// @param nextAttempt when a failed or automatically paused job runs again
   public record Job(
       long job,
       String kind,
       String table,
-      Object partition,
+      String partition,
       int from,
       int to,
       String state,
@@ -35,7 +36,8 @@ public record JobList(String pace, String paceUntil, @AdminJson.Named("Jobs") Li
       @Nullable Long bytesPerSecond,
       @Nullable Long secondsLeft) {
     public boolean hasPartition() {
-      return !partition.equals("") && !partition.equals(0L);
+      // A node of 0.6.0 reports 0 in its status.
+      return !partition.isEmpty() && !partition.equals("0");
     }
 
     public boolean isActive() {

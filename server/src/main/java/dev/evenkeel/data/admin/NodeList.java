@@ -1,10 +1,11 @@
 package dev.evenkeel.data.admin;
 
+import dev.evenkeel.data.text.JsonRecords;
 import java.util.List;
 
 /// The response to `ListNodes`.
 
-public record NodeList(@AdminJson.Named("Nodes") List<Node> nodes) {
+public record NodeList(@JsonRecords.Named("Nodes") List<Node> nodes) {
   /// A storage node or router.
   ///
   /// @param state `here` (up), `away` (unreachable), `leaving` (draining), `full` or `slow` (disk

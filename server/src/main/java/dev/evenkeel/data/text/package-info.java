@@ -1,4 +1,5 @@
-/// Readers for text files of items, shared by the CLI, the console and `ImportTable`.
+/// Readers for text files of items, shared by the CLI, the console and `ImportTable`. Small JSON
+/// documents become a [JsonTree] or [JsonRecords].
 @NullMarked
 package dev.evenkeel.data.text;
 

@@ -2,7 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.monitoring.DataOperations;
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.platform.environment.Environment;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -6,21 +6,18 @@ import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.data.text.RecordReader;
 import dev.evenkeel.data.text.RecordReader.Syntax;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.data.text.TextCursor;
 import dev.evenkeel.data.text.TextRecord;
-import dev.evenkeel.frontend.api.wire.JsonTree;
 import dev.evenkeel.service.transfer.ItemFormats;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.io.Reader;
-import java.math.BigDecimal;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -45,10 +42,7 @@ public final class TextFormats implements ItemFormats {
 
   @Override
   public byte[] manifestLine(SequencedMap<String, @Nullable Object> members) {
-    Map<String, @Nullable Object> tree = new LinkedHashMap<>();
-    members.forEach((name, value) ->
-        tree.put(name, value instanceof Long number ? BigDecimal.valueOf(number) : value));
-    return (JsonTree.write(tree) + "\n").getBytes(UTF_8);
+    return (JsonTree.write(members) + "\n").getBytes(UTF_8);
   }
 
   @Override

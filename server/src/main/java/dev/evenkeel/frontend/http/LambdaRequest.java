@@ -3,11 +3,11 @@ package dev.evenkeel.frontend.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
-import dev.evenkeel.frontend.api.wire.JsonTree;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;

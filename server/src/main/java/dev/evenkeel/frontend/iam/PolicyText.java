@@ -2,7 +2,7 @@ package dev.evenkeel.frontend.iam;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.policy.InvalidPolicyException;
 import dev.evenkeel.frontend.policy.Policy;
 import java.util.Optional;

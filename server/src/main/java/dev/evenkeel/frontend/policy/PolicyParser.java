@@ -1,6 +1,6 @@
 package dev.evenkeel.frontend.policy;
 
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.evenkeel.node.diagnostics;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.api.AuditLog;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
-import dev.evenkeel.frontend.api.wire.JsonTree;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;

@@ -2,7 +2,7 @@ package dev.evenkeel.node.diagnostics;
 
 import static dev.evenkeel.platform.telemetry.RecentLogs.REDACTED;
 
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -4,6 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonFactoryBuilder;
 
@@ -14,6 +15,15 @@ import tools.jackson.core.json.JsonFactoryBuilder;
 /// is several times slower for long strings. The factory is therefore replaced whenever it has seen
 /// a certain amount of text, which bounds everything that it can keep.
 public final class JsonParsers {
+  /// Parses the items in a server's output. Their attribute names are valid, however long they are
+  /// and however often their hashes collide.
+  public static final JsonParsers OF_ITEMS =
+      new JsonParsers(options ->
+          options
+              .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+              .streamReadConstraints(
+                  StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build()));
+
   private static final int TEXT_PER_FACTORY = 512 << 10;
 
   private final UnaryOperator<JsonFactoryBuilder> options;

@@ -1,7 +1,7 @@
 package dev.evenkeel.tools.client;
 
-import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.data.text.SyntaxException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +19,10 @@ public record Fields(String source, Map<String, AttributeValue> members) {
     T parse(Fields fields) throws ClientException;
   }
 
-  /// Converts the object to a record of [dev.evenkeel.data.admin].
+  /// Converts the object to a record, as [JsonRecords] describes.
   public <T> T as(Class<T> type) throws ClientException {
     try {
-      return AdminJson.read(type, members);
+      return JsonRecords.read(type, JsonText.text(json()));
     } catch (SyntaxException e) {
       throw invalid(e.reason());
     }

@@ -18,18 +18,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
 
 /// A JSON value that is still text. Bulk transfers keep pages of items in this form, because a
 /// decoded page can need a hundred times as much memory.
 public final class RawJson {
-  private static final JsonParsers PARSERS =
-      new JsonParsers(options ->
-          options
-              .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-              .streamReadConstraints(
-                  StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build()));
 
   /// The process decodes this much text at a time, or a single larger value.
   private static final int DECODED_BYTES_MAX = 1 << 20;
@@ -76,7 +68,8 @@ public final class RawJson {
   }
 
   private void split(JsonToken start, BiConsumer<String, RawJson> parts) throws InvalidException {
-    try (JsonParser json = PARSERS.open(ObjectReadContext.empty(), text, offset, length)) {
+    try (JsonParser json =
+        JsonParsers.OF_ITEMS.open(ObjectReadContext.empty(), text, offset, length)) {
       if (json.nextToken() != start) {
         throw new InvalidException("expected " + start.asString());
       }

@@ -20,7 +20,7 @@ public record Alarms(boolean isEvaluated, List<Alarm> all, Fields response) {
   }
 
   public List<Silence> silences() throws ClientException {
-    return response.list("silences", Silence::parse);
+    return response.list("silences", each -> each.as(Silence.class));
   }
 
   /// A firing or resolved alarm.
@@ -61,9 +61,5 @@ public record Alarms(boolean isEvaluated, List<Alarm> all, Fields response) {
   }
 
   /// A period in which an alarm is not delivered.
-  public record Silence(String alarm, String until, String reason) {
-    static Silence parse(Fields fields) throws ClientException {
-      return new Silence(fields.text("alarm"), fields.text("until"), fields.text("reason"));
-    }
-  }
+  public record Silence(String alarm, String until, String reason) {}
 }

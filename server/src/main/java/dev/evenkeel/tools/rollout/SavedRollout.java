@@ -1,12 +1,8 @@
 package dev.evenkeel.tools.rollout;
 
-import static dev.evenkeel.tools.client.JsonText.object;
-import static dev.evenkeel.tools.client.Responses.number;
-
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.Fields;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.data.text.JsonRecords;
+import dev.evenkeel.data.text.JsonTree;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.cluster.Sample;
@@ -30,182 +26,146 @@ public record SavedRollout(
     String endpoint, String command, String directory, RolloutPlan plan, Progress progress) {
   private static final int FORMAT = 1;
 
+  private record Header(int format) {}
+
+  /// The members of the JSON object. `changed` and `restarts` refer to members by their position in
+  /// the plan.
+  private record Json(
+      int format,
+      String endpoint,
+      String command,
+      String directory,
+      String id,
+      String clusterId,
+      int clusterVersion,
+      String from,
+      String to,
+      long bakeSeconds,
+      long timeoutSeconds,
+      long slowdownPercent,
+      List<String> ignored,
+      List<List<Member>> stages,
+      String phase,
+      String reason,
+      int baked,
+      List<Integer> changed,
+      List<Restart> restarts,
+      Baseline baseline,
+      List<Reference> reference) {}
+
+  private record Restart(int member, String version, String run) {}
+
+  private record Count(String operation, String outcome, long count) {}
+
+  private record Baseline(List<Count> outcomes, long successes, long millis) {
+    static Baseline of(Traffic traffic) {
+      List<Count> rows = new ArrayList<>();
+      traffic
+          .outcomes()
+          .counts()
+          .forEach((operation, counts) ->
+              counts.forEach((outcome, count) -> rows.add(new Count(operation, outcome, count))));
+      return new Baseline(rows, traffic.successes(), traffic.millis());
+    }
+
+    Traffic traffic() {
+      SortedMap<String, SortedMap<String, Long>> counts = new TreeMap<>();
+      for (Count row : outcomes) {
+        counts.computeIfAbsent(row.operation, _ -> new TreeMap<>()).put(row.outcome, row.count);
+      }
+      return new Traffic(new Outcomes(counts), successes, millis);
+    }
+  }
+
+  private record Reference(String kind, long requests, long failures, List<List<Long>> latencies) {
+    static Reference of(Map.Entry<String, Sample> entry) {
+      Sample sample = entry.getValue();
+      List<List<Long>> buckets = new ArrayList<>();
+      sample.latencies().forEach((bucket, count) -> buckets.add(List.of(bucket, count)));
+      return new Reference(entry.getKey(), sample.requests(), sample.failures(), buckets);
+    }
+
+    Sample sample() {
+      NavigableMap<Long, Long> buckets = new TreeMap<>();
+      latencies.forEach(bucket -> buckets.put(bucket.get(0), bucket.get(1)));
+      return new Sample(requests, failures, buckets);
+    }
+  }
+
   public SavedRollout with(Progress next) {
     return new SavedRollout(endpoint, command, directory, plan, next);
   }
 
-  public AttributeValue.M toJson() {
+  public String toJson() {
     List<Member> members = plan.members();
-    return object(
-        "format",
-        FORMAT,
-        "endpoint",
-        endpoint,
-        "command",
-        command,
-        "directory",
-        directory,
-        "id",
-        plan.id(),
-        "clusterId",
-        plan.cluster().id(),
-        "clusterVersion",
-        plan.cluster().version(),
-        "from",
-        plan.from(),
-        "to",
-        plan.to(),
-        "bakeSeconds",
-        plan.limits().bake().toSeconds(),
-        "timeoutSeconds",
-        plan.limits().timeout().toSeconds(),
-        "slowdownPercent",
-        Math.round(100 * plan.limits().slowdownMax()),
-        "ignored",
-        plan.limits().ignored(),
-        "stages",
-        plan.stages().stream()
-            .map(stage -> stage.stream().map(SavedRollout::toJson).toList())
-            .toList(),
-        "phase",
-        progress.phase().name(),
-        "reason",
-        progress.reason(),
-        "baked",
-        progress.baked(),
-        "changed",
-        progress.changed().stream().map(members::indexOf).toList(),
-        "restarts",
-        Stream.ofNullable(progress.restart())
-            .map(each ->
-                object(
-                    "member",
-                    members.indexOf(each.member()),
-                    "version",
-                    each.version(),
-                    "run",
-                    each.run()))
-            .toList(),
-        "baseline",
-        toJson(progress.baseline()),
-        "reference",
-        progress.reference().entrySet().stream().map(SavedRollout::toJson).toList());
+    return JsonTree.write(
+        new Json(
+            FORMAT,
+            endpoint,
+            command,
+            directory,
+            plan.id(),
+            plan.cluster().id(),
+            plan.cluster().version(),
+            plan.from(),
+            plan.to(),
+            plan.limits().bake().toSeconds(),
+            plan.limits().timeout().toSeconds(),
+            Math.round(100 * plan.limits().slowdownMax()),
+            plan.limits().ignored(),
+            plan.stages(),
+            progress.phase().name(),
+            progress.reason(),
+            progress.baked(),
+            progress.changed().stream().map(members::indexOf).toList(),
+            Stream.ofNullable(progress.restart())
+                .map(
+                    each -> new Restart(members.indexOf(each.member()), each.version(), each.run()))
+                .toList(),
+            Baseline.of(progress.baseline()),
+            progress.reference().entrySet().stream().map(Reference::of).toList()));
   }
 
-  private static AttributeValue toJson(Traffic traffic) {
-    List<AttributeValue> rows = new ArrayList<>();
-    traffic
-        .outcomes()
-        .counts()
-        .forEach((operation, counts) ->
-            counts.forEach((outcome, count) ->
-                rows.add(object("operation", operation, "outcome", outcome, "count", count))));
-    return object("outcomes", rows, "successes", traffic.successes(), "millis", traffic.millis());
-  }
-
-  private static AttributeValue toJson(Member member) {
-    return object(
-        "node", member.node(), "zone", member.zone(), "host", member.host(), "url", member.url());
-  }
-
-  private static AttributeValue toJson(Map.Entry<String, Sample> entry) {
-    Sample sample = entry.getValue();
-    return object(
-        "kind",
-        entry.getKey(),
-        "requests",
-        sample.requests(),
-        "failures",
-        sample.failures(),
-        "latencies",
-        sample.latencies().entrySet().stream()
-            .map(each -> List.of(each.getKey(), each.getValue()))
-            .toList());
-  }
-
-  /// @throws IOException if the value is not a state that this release can read
-  public static SavedRollout fromJson(AttributeValue json) throws IOException {
-    Fields saved = new Fields("the rollout", Responses.members(json));
-    if (number(saved.members().get("format")) != FORMAT) {
-      throw new IOException("it is not the state of a rollout, or was written by a later release");
-    }
+  /// @throws IOException if the text is not a state that this release can read
+  public static SavedRollout fromJson(String json) throws IOException {
     try {
-      RolloutPlan plan = plan(saved);
+      if (JsonRecords.read(Header.class, json).format != FORMAT) {
+        throw new IOException("it was written by a later release");
+      }
+      Json saved = JsonRecords.read(Json.class, json);
+      RolloutPlan plan =
+          new RolloutPlan(
+              saved.id,
+              new ClusterClient.Identity(saved.clusterId, saved.clusterVersion),
+              saved.from,
+              saved.to,
+              new RolloutPlan.Limits(
+                  Duration.ofSeconds(saved.bakeSeconds),
+                  Duration.ofSeconds(saved.timeoutSeconds),
+                  saved.slowdownPercent / 100.0,
+                  saved.ignored),
+              saved.stages);
       return new SavedRollout(
-          saved.text("endpoint"),
-          saved.text("command"),
-          saved.text("directory"),
-          plan,
-          progress(saved, plan.members()));
-    } catch (ClientException e) {
-      throw new IOException("it is damaged: a member is missing or has the wrong type", e);
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new IOException("it is damaged: " + e.getMessage(), e);
+          saved.endpoint, saved.command, saved.directory, plan, progress(saved, plan.members()));
+    } catch (SyntaxException | IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new IOException(
+          "it is damaged, or is not the state of a rollout: " + e.getMessage(), e);
     }
   }
 
-  private static RolloutPlan plan(Fields saved) throws ClientException {
-    List<List<Member>> stages = new ArrayList<>();
-    for (AttributeValue stage : saved.elements("stages")) {
-      stages.add(
-          new Fields(saved.source(), Map.of("stage", stage)).list("stage", SavedRollout::member));
-    }
-    return new RolloutPlan(
-        saved.text("id"),
-        new ClusterClient.Identity(saved.text("clusterId"), (int) saved.number("clusterVersion")),
-        saved.text("from"),
-        saved.text("to"),
-        new RolloutPlan.Limits(
-            Duration.ofSeconds(saved.number("bakeSeconds")),
-            Duration.ofSeconds(saved.number("timeoutSeconds")),
-            saved.number("slowdownPercent") / 100.0,
-            saved.texts("ignored")),
-        stages);
-  }
-
-  private static Member member(Fields saved) throws ClientException {
-    return new Member(
-        (int) saved.number("node"), saved.text("zone"), saved.text("host"), saved.text("url"));
-  }
-
-  private static Progress progress(Fields saved, List<Member> members) throws ClientException {
+  private static Progress progress(Json saved, List<Member> members) {
     SortedMap<String, Sample> reference = new TreeMap<>();
-    for (Fields sample : saved.list("reference", each -> each)) {
-      NavigableMap<Long, Long> latencies = new TreeMap<>();
-      sample.elements("latencies").stream()
-          .map(Responses::elements)
-          .forEach(bucket -> latencies.put(number(bucket.get(0)), number(bucket.get(1))));
-      reference.put(
-          sample.text("kind"),
-          new Sample(sample.number("requests"), sample.number("failures"), latencies));
-    }
+    saved.reference.forEach(each -> reference.put(each.kind, each.sample()));
     return new Progress(
-        Progress.Phase.valueOf(saved.text("phase")),
-        saved.text("reason"),
-        (int) saved.number("baked"),
-        saved.elements("changed").stream().map(index -> members.get((int) number(index))).toList(),
-        saved
-            .list(
-                "restarts",
-                each ->
-                    new Progress.Restart(
-                        members.get((int) each.number("member")),
-                        each.text("version"),
-                        each.text("run")))
-            .stream()
+        Progress.Phase.valueOf(saved.phase),
+        saved.reason,
+        saved.baked,
+        saved.changed.stream().map(members::get).toList(),
+        saved.restarts.stream()
+            .map(each -> new Progress.Restart(members.get(each.member), each.version, each.run))
             .findFirst()
             .orElse(null),
         reference,
-        traffic(saved.object("baseline")));
-  }
-
-  private static Traffic traffic(Fields saved) throws ClientException {
-    SortedMap<String, SortedMap<String, Long>> counts = new TreeMap<>();
-    for (Fields row : saved.list("outcomes", each -> each)) {
-      counts
-          .computeIfAbsent(row.text("operation"), _ -> new TreeMap<>())
-          .put(row.text("outcome"), row.number("count"));
-    }
-    return new Traffic(new Outcomes(counts), saved.number("successes"), saved.number("millis"));
+        saved.baseline.traffic());
   }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.tools.client.JsonText;
@@ -14,6 +15,7 @@ import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,9 +34,23 @@ public class GoldenResponsesTest {
     Class<?> type = Class.forName(getClass().getPackageName() + "." + sample[0]);
     AttributeValue.M json = (AttributeValue.M) JsonText.parse(sample[1]);
 
-    Record response = (Record) AdminJson.read(type, json.values());
+    Record response = (Record) JsonRecords.read(type, sample[1]);
 
     assertThat(JsonText.parse(JsonOut.of(response).toText())).isEqualTo(json);
+  }
+
+  @Test
+  void statusOfThePreviousReleaseHasNumbersAsPartitions() throws Exception {
+    String status = samples().findFirst().orElseThrow().split(" ", 2)[1];
+
+    for (int partition : new int[] {0, 17}) {
+      String previous =
+          status.replace("\"partition\":\"\",\"from\"", "\"partition\":" + partition + ",\"from\"");
+      JobList.Job job = JsonRecords.read(StatusReport.class, previous).jobs().getFirst();
+
+      assertThat(job.partition()).isEqualTo(Integer.toString(partition));
+      assertThat(job.hasPartition()).isEqualTo(partition > 0);
+    }
   }
 
   /// The members of the status of a node whose archive is up to date.

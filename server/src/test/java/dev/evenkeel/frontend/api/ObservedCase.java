@@ -2,8 +2,8 @@ package dev.evenkeel.frontend.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.api.ObservedExpectation.ActualResponse;
-import dev.evenkeel.frontend.api.wire.JsonTree;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

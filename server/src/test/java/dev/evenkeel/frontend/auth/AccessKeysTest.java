@@ -313,6 +313,10 @@ class AccessKeysTest {
     Files.writeString(file, "{\"version\":1,\"keys\":[{\"id\"");
     assertThatThrownBy(running::refresh).hasMessageContaining(file + " cannot be used");
     assertThat(running.find("AAAA")).isNotNull();
+    Files.writeString(
+        file,
+        "{\"version\":1,\"keys\":[{\"id\":\"A\",\"created\":1,\"nonce\":\"!\",\"secret\":\"\"}]}");
+    assertThatThrownBy(running::refresh).hasMessageEndingWith("invalid Base64 in access key A");
     Files.writeString(file, "{\"version\":3,\"keys\":[]}");
     assertThatThrownBy(running::refresh).hasMessageContaining("format version 3");
     Files.delete(directory.resolve("master.key"));

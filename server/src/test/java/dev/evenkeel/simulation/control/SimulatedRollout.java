@@ -46,7 +46,7 @@ class SimulatedRollout implements Rollout.Machine, Transport {
   private final Timing timing;
 
   /// The state file.
-  private AttributeValue saved = JsonText.object();
+  private String saved = "{}";
 
   /// The rollout's process dies at this point.
   static final class Crash extends RuntimeException {

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaMessage;
-import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.PartitionList;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.engine.paxos.Participant;
 import dev.evenkeel.platform.task.Pace;
@@ -143,8 +143,8 @@ class StandInTest {
 
   private List<PartitionList.Partition> partitions() {
     try {
-      return AdminJson.read(
-              PartitionList.class, calls.ok("ListPartitions", Calls.named("tab")).json())
+      return JsonRecords.read(
+              PartitionList.class, calls.ok("ListPartitions", Calls.named("tab")).body())
           .partitions();
     } catch (SyntaxException e) {
       throw new AssertionError(e);

@@ -1,9 +1,9 @@
 package dev.evenkeel.frontend.api.replica;
 
-import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.GlobalTableReport;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.frontend.api.admin.ScrubOperations;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.service.globaltable.ReplicaHealth;
@@ -46,7 +46,7 @@ public final class HealthJson {
         JsonOut.singleLine(contact.problem()),
         lag == null ? null : lag.toMillis(),
         time(contact.receivedUpToMicros()),
-        AdminJson.decimal(link == null ? 0 : (double) link.passed() / RegionReport.COMPLETE, 3),
+        JsonRecords.decimal(link == null ? 0 : (double) link.passed() / RegionReport.COMPLETE, 3),
         ScrubOperations.time(contact.verifiedMillis()));
   }
 

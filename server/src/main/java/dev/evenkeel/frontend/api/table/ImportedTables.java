@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.api.schema.GlobalIndexShape;
 import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.schema.VectorIndexRules;
-import dev.evenkeel.frontend.api.wire.JsonTree;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;

@@ -3,7 +3,7 @@ package dev.evenkeel.frontend.api.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.policy.Actions;
 import dev.evenkeel.frontend.policy.InvalidPolicyException;
 import dev.evenkeel.frontend.policy.Policy;

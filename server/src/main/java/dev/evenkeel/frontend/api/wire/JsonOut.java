@@ -1,8 +1,9 @@
 package dev.evenkeel.frontend.api.wire;
 
-import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.JsonRecords;
+import dev.evenkeel.data.text.JsonTree;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -103,7 +104,7 @@ public final class JsonOut {
   /// Writes a number with a fixed count of decimal places.
   public JsonOut decimal(String name, double value, int places) {
     generator.writeName(name);
-    generator.writeNumber(AdminJson.decimal(value, places));
+    generator.writeNumber(JsonRecords.decimal(value, places));
     return this;
   }
 
@@ -189,7 +190,8 @@ public final class JsonOut {
 
   /// Writes the components of a record into the current object.
   public JsonOut members(Record record) {
-    AdminJson.writeMembers(record, generator);
+    JsonRecords.members(record)
+        .forEach((name, value) -> JsonTree.write(value, name(name).generator));
     return this;
   }
 

@@ -74,8 +74,8 @@ public final class Members {
     return null;
   }
 
-  /// Returns the members as a [JsonTree], with null in place of items, keys, attribute values and
-  /// sensitive members.
+  /// Returns the members as a [dev.evenkeel.data.text.JsonTree], with null in place of items, keys,
+  /// attribute values and sensitive members.
   public Map<String, @Nullable Object> toTree() {
     Map<String, @Nullable Object> tree = new LinkedHashMap<>();
     for (Member<?> member : structure.members()) {

@@ -31,14 +31,6 @@ final class ExpiredDataCommands {
   private ExpiredDataCommands() {}
 
   private record Expired(String id, String description, String state, long secondsLeft) {
-    static Expired parse(Fields fields) throws ClientException {
-      return new Expired(
-          fields.text("id"),
-          fields.text("description"),
-          fields.text("state"),
-          fields.number("secondsLeft"));
-    }
-
     boolean isKept() {
       return state.equals("kept");
     }
@@ -101,7 +93,7 @@ final class ExpiredDataCommands {
       if (json) {
         print(JsonText.text(list.json()));
       } else {
-        show(list.list("expired", Expired::parse), this);
+        show(list.list("expired", each -> each.as(Expired.class)), this);
       }
       return status(list);
     }
@@ -178,7 +170,9 @@ final class ExpiredDataCommands {
               ? afterCleanup(client, DESCRIBE, "Refresh", true)
               : afterCleanup(client, "DeleteExpiredData", "Code", code);
       List<Expired> unkept =
-          list.list("expired", Expired::parse).stream().filter(each -> !each.isKept()).toList();
+          list.list("expired", each -> each.as(Expired.class)).stream()
+              .filter(each -> !each.isKept())
+              .toList();
       if (code != null && unkept.isEmpty()) {
         print("deleted all expired data that is not kept");
         return status(list);

@@ -2,19 +2,16 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.StatusReport;
-import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ServerOptions;
 import dev.evenkeel.tools.cli.shell.StatusClient;
 import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -164,9 +161,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private static StatusReport parse(String status) throws CommandException {
     try {
-      return AdminJson.read(
-          StatusReport.class,
-          JsonText.parse(status) instanceof AttributeValue.M(var members) ? members : Map.of());
+      return JsonRecords.read(StatusReport.class, status);
     } catch (SyntaxException error) {
       throw CommandException.failure(
           "unexpected response from the node: "

@@ -52,46 +52,44 @@ public final class TriggerCommand extends ClientCommand {
   }
 
   /// One trigger of DescribeTriggers.
-  private record Listed(Fields fields, String uuid, String state, boolean isFailing) {
-    static Listed parse(Fields fields) throws ClientException {
-      return new Listed(fields, fields.text("uuid"), fields.text("state"), fields.bool("failing"));
-    }
-
-    String optional(String name) {
-      return Responses.text(fields.members().get(name));
-    }
-
-    List<String> row() throws ClientException {
+  private record Listed(
+      String uuid,
+      String table,
+      String function,
+      String state,
+      long lagMillis,
+      long discarded,
+      boolean failing,
+      @Nullable String problem,
+      @Nullable String lastError,
+      @Nullable String lastErrorTime) {
+    List<String> row() {
+      String lag =
+          state.equals("Enabled") ? String.format(Locale.ROOT, "%.1f s", lagMillis / 1e3) : "-";
       return List.of(
-          uuid.substring(0, ID_CHARS),
-          fields.text("table"),
-          fields.text("function"),
-          state,
-          state.equals("Enabled")
-              ? String.format(Locale.ROOT, "%.1f s", fields.number("lagMillis") / 1e3)
-              : "-",
-          Long.toString(fields.number("discarded")));
+          uuid.substring(0, ID_CHARS), table, function, state, lag, Long.toString(discarded));
     }
 
     /// Returns the lines that are too long for the table.
     List<String> notes() {
       String id = uuid.substring(0, ID_CHARS);
       List<String> notes = new ArrayList<>();
-      if (!optional("lastError").isEmpty()) {
-        String when =
-            isFailing && state.equals("Enabled")
-                ? " is failing"
-                : " last failed at " + optional("lastErrorTime");
-        notes.add(id + when + ": " + optional("lastError"));
+      if (lastError != null) {
+        String when = isFailing() ? " is failing" : " last failed at " + lastErrorTime;
+        notes.add(id + when + ": " + lastError);
       }
-      if (!optional("problem").isEmpty()) {
-        notes.add(id + ": " + optional("problem"));
+      if (problem != null) {
+        notes.add(id + ": " + problem);
       }
       return notes;
     }
 
+    boolean isFailing() {
+      return failing && state.equals("Enabled");
+    }
+
     boolean needsAttention() {
-      return (isFailing && state.equals("Enabled")) || !optional("problem").isEmpty();
+      return isFailing() || problem != null;
     }
   }
 
@@ -105,7 +103,7 @@ public final class TriggerCommand extends ClientCommand {
   @Override
   protected int run(DynamoClient client) throws ClientException, InterruptedException {
     Fields response = describe(client, table);
-    List<Listed> triggers = response.list("triggers", Listed::parse);
+    List<Listed> triggers = response.list("triggers", each -> each.as(Listed.class));
     if (json) {
       print(JsonText.text(response.json()));
     } else if (triggers.isEmpty()) {
@@ -118,9 +116,7 @@ public final class TriggerCommand extends ClientCommand {
     } else {
       TextTable rows = new TextTable();
       rows.add(List.of("ID", "TABLE", "FUNCTION", "STATE", "LAG", "DISCARDED"));
-      for (Listed trigger : triggers) {
-        rows.add(trigger.row());
-      }
+      triggers.forEach(trigger -> rows.add(trigger.row()));
       rows.lines().forEach(this::print);
       triggers.forEach(trigger -> trigger.notes().forEach(this::print));
     }
@@ -270,7 +266,7 @@ public final class TriggerCommand extends ClientCommand {
     protected final int run(DynamoClient client)
         throws ClientException, CommandException, InterruptedException {
       List<String> matching =
-          describe(client, null).list("triggers", Listed::parse).stream()
+          describe(client, null).list("triggers", each -> each.as(Listed.class)).stream()
               .map(Listed::uuid)
               .filter(uuid -> !id.isEmpty() && uuid.startsWith(id))
               .toList();

@@ -1,12 +1,11 @@
 package dev.evenkeel.tools.cli.rollout;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.platform.file.LockFile;
-import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.rollout.SavedRollout;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -43,11 +42,11 @@ final class StateFile {
 
   SavedRollout read() throws CommandException {
     try {
-      return SavedRollout.fromJson(JsonText.parse(Files.readAllBytes(file)));
+      return SavedRollout.fromJson(Files.readString(file));
     } catch (NoSuchFileException _) {
       throw CommandException.failure(
           "no rollout found: " + file + " does not exist; pass its path with --state");
-    } catch (IOException | SyntaxException e) {
+    } catch (IOException e) {
       throw CommandException.failure(
           "cannot read " + file + ": " + e.getMessage() + "; if its rollout has ended, delete it");
     }
@@ -55,7 +54,7 @@ final class StateFile {
 
   /// Replaces the state atomically and durably.
   void write(SavedRollout rollout) throws IOException {
-    DurableFiles.replace(file, JsonText.bytes(rollout.toJson()));
+    DurableFiles.replace(file, rollout.toJson().getBytes(StandardCharsets.UTF_8));
   }
 
   void request(Request request) throws IOException {

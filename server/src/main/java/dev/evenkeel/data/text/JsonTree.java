@@ -1,4 +1,4 @@
-package dev.evenkeel.frontend.api.wire;
+package dev.evenkeel.data.text;
 
 import dev.evenkeel.platform.text.JsonParsers;
 import java.io.StringWriter;
@@ -18,8 +18,8 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
-/// Converts a small JSON document embedded in a request to and from a tree of `Map`, `List`,
-/// `String`, `BigDecimal`, `Boolean` and null.
+/// Converts a small JSON document to and from a tree of `Map`, `List`, `String`, `BigDecimal`,
+/// `Boolean` and null. A tree that is written may also contain other numbers, and [JsonRecords].
 public final class JsonTree {
   private static final int NESTING_MAX = 20;
   private static final JsonParsers PARSERS =
@@ -91,8 +91,9 @@ public final class JsonTree {
     }
   }
 
-  private static void write(@Nullable Object value, JsonGenerator out) {
+  public static void write(@Nullable Object value, JsonGenerator out) {
     switch (value) {
+      case Record record -> write(JsonRecords.members(record), out);
       case Map<?, ?> members -> {
         out.writeStartObject();
         members.forEach((name, member) -> {
@@ -107,9 +108,10 @@ public final class JsonTree {
         out.writeEndArray();
       }
       case String text -> out.writeString(text);
-      case BigDecimal number -> out.writeNumber(number);
+      case Number number -> out.writeNumber(number.toString());
       case Boolean bool -> out.writeBoolean(bool);
-      case null, default -> out.writeNull();
+      case null -> out.writeNull();
+      default -> throw new IllegalArgumentException("cannot write " + value.getClass());
     }
   }
 }
