@@ -178,7 +178,7 @@ final class Blueprint {
         "service.globaltable.peer");
     allow("control.startup", "control.recovery");
     allow("control.testing", "frontend.api.item", "frontend.api.admin", "service.stream");
-    allow("control.imitation", "frontend.api", "service.index");
+    allow("control.imitation", "frontend.api.table", "service.index");
     allow("control.availability", "frontend.api");
     allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
     allow("control.trigger.api", "control.trigger", "frontend.api.admin", "frontend.api.table");
@@ -242,6 +242,7 @@ final class Blueprint {
         "control.testing",
         "frontend.http",
         "frontend.iam",
+        "frontend.api.replica",
         "service.globaltable");
 
     allow("node.directory", "control.startup", "service.scrub", "platform.runtime", "config");

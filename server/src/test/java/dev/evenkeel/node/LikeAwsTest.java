@@ -37,10 +37,8 @@ class LikeAwsTest {
   /// Most tests have an initial table of their own, which saves the time of its creation.
   @BeforeAll
   static void start() throws Exception {
-    for (String name :
-        "indexes vectors expiring classes insights backed updated tokens selected source"
-            .split(" ", -1)) {
-      define(name, NewTable.of(name, name.equals("selected") ? "p:S s:S" : "p:S"));
+    for (String name : "indexes vectors expiring classes insights backed source".split(" ", -1)) {
+      define(name, NewTable.of(name, "p:S"));
     }
     define("lagging", NewTable.of("lagging", "p:S").global("values", "v:S", "ALL"));
     define("streamed", NewTable.of("streamed", "p:S").provisioned(100, 100).stream("KEYS_ONLY"));
@@ -279,6 +277,7 @@ class LikeAwsTest {
     String disable = "'ContributorInsightsAction':'DISABLE'";
     call("UpdateContributorInsights", "insights", "'ContributorInsightsAction':'ENABLE'").ok();
     assertFails(call("UpdateContributorInsights", "insights", disable), INVALID, "must be ENABLED");
+    assertThat(call("ListContributorInsights", "insights", "").body()).contains("ENABLING");
     awaitText("'ENABLED'", "DescribeContributorInsights", "insights");
     call("UpdateContributorInsights", "insights", disable).ok();
     assertThat(call("DescribeContributorInsights", "insights", "").body()).contains("DISABLING");
@@ -291,6 +290,9 @@ class LikeAwsTest {
     String restore = "{'TargetTableName':'restored'," + backup + "}";
     assertThat(client.call("RestoreTableFromBackup", restore).code())
         .isEqualTo("BackupInUseException");
+    assertThat(client.call("DescribeBackup", "{" + backup + "}").get("BackupStatus"))
+        .isEqualTo("CREATING");
+    assertThat(call("ListBackups", "backed", "").get("BackupStatus")).isEqualTo("CREATING");
     Await.text("AVAILABLE", () -> client.call("DescribeBackup", "{" + backup + "}").body());
     client.call("RestoreTableFromBackup", restore).ok();
     assertThat(call("DescribeTable", "restored", "").body()).contains("RestoreSummary");
@@ -309,9 +311,11 @@ class LikeAwsTest {
         .ok();
     String export =
         "{'TableArn':'%sbacked','S3Bucket':'exports','ExportType':'INCREMENTAL_EXPORT','IncrementalExportSpecification':{'ExportFromTime':%d}}"
-            .formatted(AccessClient.TABLE, Instant.now().getEpochSecond() + 2);
-    Await.text(
-        "less than 15 minutes", () -> client.call("ExportTableToPointInTime", export).body());
+            .formatted(AccessClient.TABLE, Instant.now().getEpochSecond());
+    assertFails(
+        client.call("ExportTableToPointInTime", export),
+        "InvalidExportTimeException",
+        "less than 15 minutes");
   }
 
   @Test
@@ -326,54 +330,6 @@ class LikeAwsTest {
     Await.until(
         "the removal", () -> call("DescribeTable", "source", "").all("RegionName").isEmpty());
     call("DeleteTable", "source", "").ok();
-  }
-
-  @Test
-  void updateExpressionHasItsOwnSizeLimit() {
-    String update =
-        "'Key':{'p':{'S':'a'}},'UpdateExpression':'SET v = :v','ExpressionAttributeValues':{':v':{'S':'%s'}}";
-    String large = "x".repeat(409_600 - 22);
-    assertFails(
-        call("UpdateItem", "updated", update.formatted(large)), INVALID, "Item size to update");
-    assertFails(
-        client.call(
-            "TransactWriteItems",
-            "{'TransactItems':[{'Update':{'TableName':'updated',"
-                + update.formatted(large)
-                + "}}]}"),
-        INVALID,
-        "Item size to update");
-    call("UpdateItem", "updated", update.formatted(large.substring(1))).ok();
-    call(
-            "UpdateItem",
-            "updated",
-            "'Key':{'p':{'S':'a'}},'AttributeUpdates':{'v':{'Value':{'S':'" + large + "'}}}")
-        .ok();
-  }
-
-  @Test
-  void tokenCoversTheOptionsOfItsRequest() {
-    String request =
-        "{'ClientRequestToken':'t','TransactItems':[{'Put':{'TableName':'tokens','Item':{'p':{'S':'a'}}}}]%s}";
-    String total = ",'ReturnConsumedCapacity':'TOTAL'";
-    client.call("TransactWriteItems", request.formatted(total)).ok();
-    client.call("TransactWriteItems", request.formatted(total)).ok();
-    for (String other : List.of("", total + ",'ReturnItemCollectionMetrics':'SIZE'")) {
-      assertThat(client.call("TransactWriteItems", request.formatted(other)).code())
-          .isEqualTo("IdempotentParameterMismatchException");
-    }
-  }
-
-  @Test
-  void negatedSortKeyNeedsAPartitionKeyInItsOwnBranch() {
-    String select =
-        "{'Statement':'SELECT * FROM selected WHERE %s','Parameters':[{'S':'a'},{'S':'b'},{'S':'c'}]}";
-    assertFails(
-        client.call("ExecuteStatement", select.formatted("p = ? AND (NOT s = ? OR n = ?)")),
-        INVALID,
-        "sort key s");
-    client.call("ExecuteStatement", select.formatted("p = ? AND NOT s = ? OR p = ?")).ok();
-    client.call("ExecuteStatement", select.formatted("p = ? AND (NOT m = ? OR n = ?)")).ok();
   }
 
   @Test

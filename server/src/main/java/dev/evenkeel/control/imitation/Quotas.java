@@ -6,14 +6,16 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.frontend.api.table.TableQuotas;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// AWS's limits on provisioned throughput and on how often a table can change. Every server that
 /// enforces capacity also limits decreases, so that quota is not here. Thread-safe.
-final class Quotas {
+final class Quotas implements TableQuotas {
   private static final int CLASS_CHANGES_MAX = 2;
   private static final int SWITCHES_MAX = 4;
 
@@ -21,6 +23,7 @@ final class Quotas {
   private record Copy(long source, String region) {}
 
   private final String region;
+  private final BooleanSupplier isCounting;
 
   // The changes, by table ID.
   private final RecentEvents<Long> expiryChanges;
@@ -29,8 +32,9 @@ final class Quotas {
 
   private final RecentEvents<Copy> copies;
 
-  Quotas(Clock clock, String region) {
+  Quotas(Clock clock, String region, BooleanSupplier isCounting) {
     this.region = region;
+    this.isCounting = isCounting;
     this.expiryChanges = new RecentEvents<>(clock, Duration.ofHours(1));
     this.classChanges = new RecentEvents<>(clock, Duration.ofDays(30));
     this.switchesToOnDemand = new RecentEvents<>(clock, Duration.ofDays(1));
@@ -38,12 +42,14 @@ final class Quotas {
   }
 
   /// The table and each index have their own limit.
-  void checkCreation(Table table) {
+  @Override
+  public void checkCreation(Table table) {
     checkUnits(table.settings().capacity());
     table.derivedState().globalIndexes().forEach(index -> checkUnits(index.capacity()));
   }
 
-  void checkChange(Table before, Table after) {
+  @Override
+  public Table checkChange(Table before, Table after) {
     checkUnits(after.settings().pending());
     for (TableIndex index : after.derivedState().globalIndexes()) {
       boolean isNew = before.derivedState().index(index.name()) == null;
@@ -62,9 +68,14 @@ final class Quotas {
       throw exceeded(
           "Update to PayPerRequest mode are limited to " + SWITCHES_MAX + " times in 1 day(s).");
     }
+    return Transitions.begin(before, after);
   }
 
-  void onChange(Table before, Table after) {
+  @Override
+  public void onChange(Table before, Table after) {
+    if (!isCounting.getAsBoolean()) {
+      return;
+    }
     if (changesExpiry(before, after)) {
       expiryChanges.add(before.id());
     }
@@ -76,12 +87,14 @@ final class Quotas {
     }
   }
 
-  void onReplicaAdded(Table source, String target) {
+  @Override
+  public void onReplicaAdded(Table source, String target) {
     copies.add(new Copy(source.id(), target));
   }
 
   /// The source of a replica can be deleted as soon as that replica is gone.
-  void checkDeletion(Table table) {
+  @Override
+  public void checkDeletion(Table table) {
     @Nullable GlobalTable global = table.global();
     if (global != null
         && global.isMember()

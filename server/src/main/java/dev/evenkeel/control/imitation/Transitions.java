@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Makes each transitional state last for at least [#DURATION]. Thread-safe.
@@ -30,6 +30,7 @@ final class Transitions {
 
   private final Clock clock;
   private final Catalogue catalogue;
+  private final BooleanSupplier isStarted;
 
   /// The latest phase of each table, by ID.
   private final Map<Long, Entered> phases = new ConcurrentHashMap<>();
@@ -40,9 +41,10 @@ final class Transitions {
   /// The changes of Contributor Insights, by table or index ID.
   private final RecentEvents<Long> insights;
 
-  Transitions(Clock clock, Catalogue catalogue) {
+  Transitions(Clock clock, Catalogue catalogue, BooleanSupplier isStarted) {
     this.clock = clock;
     this.catalogue = catalogue;
+    this.isStarted = isStarted;
     this.activations = new RecentEvents<>(clock, DURATION);
     this.insights = new RecentEvents<>(clock, DURATION);
   }
@@ -79,20 +81,11 @@ final class Transitions {
         || table.derivedState().globalIndexes().stream().anyMatch(TableIndex::backfilling);
   }
 
-  /// See [Imitation#checkChange]. The table class and the encryption need no work here, but AWS
-  /// shows the table as UPDATING.
-  Table checkChange(Table before, Table after) {
+  /// Returns the state that a change begins with. The table class and the encryption need no work
+  /// here, but AWS shows the table as UPDATING.
+  static Table begin(Table before, Table after) {
     TableSettings from = before.settings();
     TableSettings to = after.settings();
-    for (long id : changedInsights(from, to)) {
-      if (insights.has(id)) {
-        throw ApiException.validation(
-            "Table or Index is not in a valid state to update Key Access Insights: ContributorInsights Status must be "
-                + (to.insights().containsKey(id)
-                    ? "DISABLED or FAILED to perform ENABLE operation."
-                    : "ENABLED or FAILED to perform DISABLE operation."));
-      }
-    }
     boolean isSame =
         Objects.equals(from.tableClass(), to.tableClass())
             && from.keyed() == to.keyed()
@@ -100,14 +93,19 @@ final class Transitions {
     return isSame ? after : after.with(Table.Status.UPDATING);
   }
 
-  void onChange(Table before, Table after) {
-    changedInsights(before.settings(), after.settings()).forEach(insights::add);
-  }
-
-  private static List<Long> changedInsights(TableSettings from, TableSettings to) {
-    return Stream.concat(from.insights().keySet().stream(), to.insights().keySet().stream())
-        .filter(id -> !Objects.equals(from.insights().get(id), to.insights().get(id)))
-        .toList();
+  /// @param id the ID of the table or global index
+  /// @throws ApiException if the previous change is still in progress
+  void beginInsightsChange(long id, boolean enables) {
+    if (insights.has(id)) {
+      throw ApiException.validation(
+          "Table or Index is not in a valid state to update Key Access Insights: ContributorInsights Status must be "
+              + (enables
+                  ? "DISABLED or FAILED to perform ENABLE operation."
+                  : "ENABLED or FAILED to perform DISABLE operation."));
+    }
+    if (isStarted.getAsBoolean()) {
+      insights.add(id);
+    }
   }
 
   boolean isChangingInsights(long id) {
@@ -118,9 +116,14 @@ final class Transitions {
     return table.visibleStatus() == Table.Status.CREATING || activations.has(table.id());
   }
 
+  /// Whether a backup cannot be restored or deleted yet. A stalled one can be deleted.
   boolean isCreating(Backup backup) {
     return backup.state() == Backup.State.CREATING
-        || (backup.state() == Backup.State.AVAILABLE
-            && clock.wallMillis() - backup.createdMillis() < DURATION.toMillis());
+        ? !backup.isStalled()
+        : backup.state() == Backup.State.AVAILABLE && isRecent(backup.createdMillis());
+  }
+
+  boolean isRecent(long wallMillis) {
+    return clock.wallMillis() - wallMillis < DURATION.toMillis();
   }
 }

@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Enforces the restrictions on key attributes in expressions, which depend on the table
 /// definition. Every method throws a ValidationException with AWS's message if a restriction is
@@ -19,6 +20,30 @@ public final class KeyAttributes {
   /// Rejects key attributes in a QueryFilter.
   public static void rejectInQueryFilter(Condition filter, KeySchema keys) {
     reject("QueryFilter", filter, keys);
+  }
+
+  /// AWS accepts a negated sort key in an `OR` only if each branch has its own partition key.
+  ///
+  /// @param filter the terms of a PartiQL `WHERE` clause that remain beside its key conditions
+  public static void rejectNegatedInBranch(Condition filter, KeySchema keys) {
+    KeySchema.@Nullable KeyAttribute sort = keys.sort();
+    if (sort != null && negatesInBranch(filter, sort.name(), false)) {
+      throw ApiException.validation(
+          "NOT cannot be applied to the sort key "
+              + sort.name()
+              + " within an OR, unless each branch of the OR has its own condition on the partition key");
+    }
+  }
+
+  private static boolean negatesInBranch(Condition condition, String key, boolean isInBranch) {
+    return switch (condition) {
+      case Condition.And(var terms) ->
+          terms.stream().anyMatch(term -> negatesInBranch(term, key, isInBranch));
+      case Condition.Or(var terms) ->
+          terms.stream().anyMatch(term -> negatesInBranch(term, key, true));
+      case Condition.Not(var inner) -> isInBranch && inner.attributes().contains(key);
+      default -> false;
+    };
   }
 
   /// Rejects nested paths that start at a key attribute.

@@ -51,6 +51,7 @@ public enum Feature {
   SHARD_ROLLOVER(6, "shards that roll over, and unique sequence numbers"),
   LAMBDA_BASIC_POLICY(6, "the policy AWSLambdaBasicExecutionRole"),
   WHOLE_BACKUPS(7, "backups with whole transactions"),
+  TOKEN_SCOPES(7, "transaction tokens that cover the whole request"),
   STORED_RECEIVERS(7, "storing alarm receivers as cluster settings");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release

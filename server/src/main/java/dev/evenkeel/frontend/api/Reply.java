@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Delivers the outcome of one request. Must be completed exactly once, from any thread.
@@ -88,9 +89,14 @@ public final class Reply {
 
   /// Returns a reply to the same request that sends `error` in place of a successful response.
   public Reply failingWith(ApiException error) {
+    return onSuccess(_ -> failures.error(error));
+  }
+
+  /// Returns a reply to the same request that replaces a successful response.
+  public Reply onSuccess(UnaryOperator<Response> change) {
     return new Reply(
         this,
-        response -> receiver.accept(response.error().isEmpty() ? failures.error(error) : response),
+        response -> receiver.accept(response.error().isEmpty() ? change.apply(response) : response),
         attempt);
   }
 

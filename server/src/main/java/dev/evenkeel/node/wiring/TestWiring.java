@@ -1,7 +1,8 @@
 package dev.evenkeel.node.wiring;
 
+import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.control.imitation.AwsImitation;
+import dev.evenkeel.control.imitation.LikeAws;
 import dev.evenkeel.control.testing.FaultyOperation;
 import dev.evenkeel.control.testing.RecordingDispatcher;
 import dev.evenkeel.control.testing.TableCopies;
@@ -10,16 +11,18 @@ import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.Dispatcher;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.item.IndexWait;
 import dev.evenkeel.frontend.api.item.Interference;
+import dev.evenkeel.frontend.api.table.TableQuotas;
+import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableWaiter;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.index.IndexDelays;
 import dev.evenkeel.service.index.IndexReadBarrier;
 import dev.evenkeel.service.stream.ShardCloser;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +41,7 @@ final class TestWiring {
   private final Catalogue catalogue;
   private final LocalNodes nodes;
   private final @Nullable TestSession session;
-  private final @Nullable AwsImitation aws;
+  private final @Nullable LikeAws aws;
   private final Set<String> recorded = new HashSet<>();
 
   TestWiring(
@@ -47,17 +50,22 @@ final class TestWiring {
     this.catalogue = catalogue;
     this.nodes = nodes;
     this.session = options.testSession();
-    this.aws =
-        options.isLikeAws()
-            ? new AwsImitation(environment.clock(), catalogue, options.region())
-            : null;
+    this.aws = options.isLikeAws() ? new LikeAws(environment, catalogue, options.region()) : null;
     if (aws != null) {
-      nodes.forEach(node -> node.limits().setBurstSeconds(AwsImitation.PARTITION_BURST_SECONDS));
+      nodes.forEach(node -> node.limits().setBurstSeconds(LikeAws.PARTITION_BURST_SECONDS));
     }
   }
 
-  Imitation imitation() {
-    return aws == null ? Imitation.NONE : aws;
+  TableQuotas quotas() {
+    return aws == null ? TableQuotas.NONE : aws.quotas();
+  }
+
+  Duration transitionTime() {
+    return aws == null ? Duration.ZERO : aws.transitionTime();
+  }
+
+  Operation imitating(Operation operation, TableResolver tables, BackupStore backups) {
+    return aws == null ? operation : aws.around(operation, tables, backups);
   }
 
   IndexDelays indexDelays() {

@@ -71,8 +71,7 @@ final class TransferWiring {
     return TransferOperations.of(
         tables,
         policies,
-        new TransferRequests(
-            transfers, buckets, version, archive, tables.ids(), tables.imitation()),
+        new TransferRequests(transfers, buckets, version, archive, tables.ids()),
         archiving == null ? null : archiving.importErrors(),
         guard::check);
   }

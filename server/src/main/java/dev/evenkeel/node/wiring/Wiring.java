@@ -326,7 +326,7 @@ final class Wiring {
     }
     ItemService items = newItemService(admission, indexWait);
     DisasterStatus disaster = startArchive(schedules, admission);
-    lifecycle.add(triggers).start(runner, testing.imitation()::transitionTime);
+    lifecycle.add(triggers).start(runner, testing::transitionTime);
     startScrub(propagator, fleet);
 
     Monitoring monitoring =
@@ -388,13 +388,7 @@ final class Wiring {
 
   private ItemService newItemService(TableAdmission admission, IndexWait indexWait) {
     return new ItemService(
-        catalogue,
-        router,
-        admission,
-        indexWait,
-        startupState.version(),
-        testing.imitation(),
-        heap.cache());
+        catalogue, router, admission, indexWait, startupState.version(), heap.cache());
   }
 
   private TransactionService startTransactions() {
@@ -442,7 +436,7 @@ final class Wiring {
                 catalogue,
                 isMultiProcess ? refresher::latestPosition : () -> {})),
         live.follow(CapacitySettings.PARTITIONS),
-        testing.imitation(),
+        testing.quotas(),
         new EncryptionRules(options.endpoint().requiresAccessKey(), options.encryption()::gaps));
   }
 
@@ -593,7 +587,7 @@ final class Wiring {
       Monitoring monitoring) {
     Tasks tasks = environment.tasks();
     List<Operation> all = onItems(items, transactions);
-    all.addAll(StreamOperations.of(triggers.context().streams(), arns, tasks, testing.imitation()));
+    all.addAll(StreamOperations.of(triggers.context().streams(), arns, tasks));
     PolicyRules policies =
         new PolicyRules(
             options.endpoint().requiresAccessKey(), startupState.version(), iam.authorizer());
@@ -618,6 +612,7 @@ final class Wiring {
       control.replaceAll(each -> StaleCatalogueRetry.ofControlPlane(each, tasks, refresher));
     }
     all.addAll(control);
+    all.replaceAll(each -> testing.imitating(each, tables.tables(), autoadmin.backups()));
     all.add(new DescribeKey(arns));
     List<Operation> served =
         testing.addTo(

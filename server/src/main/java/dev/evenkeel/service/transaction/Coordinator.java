@@ -18,15 +18,12 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
@@ -81,13 +78,15 @@ public final class Coordinator {
   /// @param token the client's idempotency token, or null
   /// @param actions at most [Limits#TRANSACTION_ACTIONS_MAX], each on a different item
   public WriteResult write(@Nullable String token, List<TransactionAction> actions) {
-    return write(token, "", actions, _ -> {});
+    return write(token, TokenScope.NONE, actions, _ -> {});
   }
 
-  /// @param scope what a repeat must have in common with this request, beside its actions
   /// @param reserve see [ReturnedItems]
   public WriteResult write(
-      @Nullable String token, String scope, List<TransactionAction> actions, LongConsumer reserve) {
+      @Nullable String token,
+      TokenScope scope,
+      List<TransactionAction> actions,
+      LongConsumer reserve) {
     boolean fits = true;
     @Nullable Long only = token == null ? onlyGroup(actions) : null;
     if (only != null) {
@@ -152,11 +151,11 @@ public final class Coordinator {
   /// @param fits whether a single-group transaction may fit into one log entry
   private WriteResult begin(
       @Nullable String token,
-      String scope,
+      TokenScope scope,
       List<TransactionAction> actions,
       boolean fits,
       LongConsumer reserve) {
-    Bytes digest = scoped(TransactionCodec.digest(actions), scope);
+    Bytes digest = scope.stored(TransactionCodec.digest(actions), actions);
     boolean mayBeSingleEntry = fits;
     for (int attempts = 0; attempts < BEGIN_ATTEMPTS_MAX; attempts++) {
       Work work = new Work(actions, byGroup(actions), digest);
@@ -218,10 +217,11 @@ public final class Coordinator {
   /// Handles a token that is already in the ledger. Returns the earlier transaction's result, or
   /// null if it was canceled and holds no more locks. A leftover lock would cancel the retry, with
   /// an error that clients do not retry.
-  private @Nullable WriteResult resolveDuplicate(LedgerEntry other, Work work, String scope) {
+  private @Nullable WriteResult resolveDuplicate(LedgerEntry other, Work work, TokenScope scope) {
     if (other.state() != State.CANCELED
-        && !other.digest().equals(work.digest)
-        && !other.digest().equals(scoped(TransactionCodec.expandedDigest(work.actions), scope))) {
+        && !scope.matches(other.digest(), TransactionCodec.digest(work.actions), work.actions)
+        && !scope.matches(
+            other.digest(), TransactionCodec.expandedDigest(work.actions), work.actions)) {
       return new WriteResult.Mismatch();
     }
     long age = environment.clock().wallMillis() - other.transaction().id().startedMillis();
@@ -244,17 +244,6 @@ public final class Coordinator {
         && now != null
         && now.isOf(entry.transaction())
         && now.state() == State.DONE;
-  }
-
-  /// Mixes a scope into a digest. An empty scope leaves the digest as released versions stored it.
-  private static Bytes scoped(Bytes digest, String scope) {
-    if (scope.isEmpty()) {
-      return digest;
-    }
-    ByteBuffer bytes = ByteBuffer.wrap(digest.array().clone());
-    long mix =
-        UUID.nameUUIDFromBytes(scope.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
-    return new Bytes(bytes.putLong(0, bytes.getLong(0) ^ mix).array());
   }
 
   private TransactionId newId() {

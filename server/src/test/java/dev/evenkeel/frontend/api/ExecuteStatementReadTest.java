@@ -296,6 +296,7 @@ final class ExecuteStatementReadTest {
           SELECT * FROM Tab WHERE h = 1                     │ ValidationException: One or more parameter values were invalid: Condition parameter type does not match schema type
           SELECT * FROM Tab WHERE h = ''                    │ ValidationException: One or more parameter values are not valid. The AttributeValue for a key attribute cannot contain an empty string value. Key: h
           SELECT * FROM Tab WHERE h.x = 1                   │ ValidationException: Key attributes must be scalars; list random access '[]' and map lookup '.' are not allowed: Key: h
+          SELECT * FROM Tab WHERE h = 'a' AND (NOT r = 1 OR n = 1) │ ValidationException: NOT cannot be applied to the sort key r within an OR, unless each branch of the OR has its own condition on the partition key
           SELECT * FROM Tab ORDER BY r                      │ ValidationException: Must have WHERE clause in the statement when using ORDER BY clause.
           SELECT * FROM Tab WHERE h > 'a' ORDER BY r        │ ValidationException: Must have at least one non-optional hash key condition in WHERE clause when using ORDER BY clause.
           SELECT * FROM Tab WHERE h IN ['a','b'] ORDER BY r │ ValidationException: ORDER BY must include the partition key when several partition keys are read

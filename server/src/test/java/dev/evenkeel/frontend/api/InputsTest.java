@@ -67,7 +67,6 @@ final class InputsTest {
                 new Telemetry()),
             (table, index) -> null,
             tables.version,
-            Imitation.NONE,
             HeapCache.NONE);
     operations.addAll(
         ItemOperations.of(items, transactions.coordinator(), tables.environment.tasks()));
@@ -84,8 +83,7 @@ final class InputsTest {
                 TableStreams.RETENTION,
                 HeapCache.NONE),
             new Arns("local"),
-            tables.environment.tasks(),
-            Imitation.NONE));
+            tables.environment.tasks()));
     operations.addAll(
         ScalingOperations.of(
             tables.environment,

@@ -16,6 +16,7 @@ import dev.evenkeel.frontend.api.schema.EncryptionRules;
 import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.ReplicaChanges;
 import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.api.table.TableQuotas;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.kit.NewTable;
@@ -75,7 +76,7 @@ public final class TestTables {
           statistics,
           (_, _, _) -> false,
           () -> 1,
-          Imitation.NONE,
+          TableQuotas.NONE,
           new EncryptionRules(() -> false, () -> ""));
 
   final List<Operation> all =

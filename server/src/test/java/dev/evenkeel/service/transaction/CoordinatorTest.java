@@ -37,6 +37,27 @@ class CoordinatorTest {
     assertThat(groups.pending()).isEmpty();
   }
 
+  private WriteResult write(String token, String option, boolean isFinalized) {
+    return coordinator.write(
+        token,
+        new TokenScope(List.of(option), isFinalized),
+        TransactionFixture.both("new"),
+        _ -> {});
+  }
+
+  @Test
+  void retryMatchesItsTokenThroughoutAnUpgrade() {
+    requireCommitted(write("before", "TOTAL", false));
+    // A node of 0.6.0 compares the digest of the actions alone.
+    assertThat(coordinator.write("before", TransactionFixture.both("new")))
+        .isInstanceOf(WriteResult.Repeated.class);
+    assertThat(write("before", "TOTAL", true)).isInstanceOf(WriteResult.Repeated.class);
+
+    requireCommitted(write("after", "NONE", true));
+    assertThat(write("after", "NONE", false)).isInstanceOf(WriteResult.Repeated.class);
+    assertThat(write("after", "TOTAL", true)).isInstanceOf(WriteResult.Mismatch.class);
+  }
+
   /// Starts another coordinator's transaction that holds a lock on `a`.
   private Transaction locked() {
     Transaction other = groups.transaction("other");

@@ -12,7 +12,7 @@ public final class BackupActions {
   private final CreateBackup creation;
 
   public BackupActions(TableService service, BackupOperations.@Nullable Archive archive) {
-    this.rules = new BackupRules(archive, service.tables().arns(), service.imitation());
+    this.rules = new BackupRules(archive, service.tables().arns());
     this.creation = new CreateBackup(service.environment(), service.tables(), rules, service.ids());
   }
 

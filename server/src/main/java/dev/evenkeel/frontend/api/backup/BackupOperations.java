@@ -63,7 +63,7 @@ public final class BackupOperations {
   public static List<Operation> of(TableService service, @Nullable Archive archive) {
     Environment environment = service.environment();
     TableResolver tables = service.tables();
-    BackupRules rules = new BackupRules(archive, tables.arns(), service.imitation());
+    BackupRules rules = new BackupRules(archive, tables.arns());
     RestoredTables restored = new RestoredTables(service);
     return Stream.of(
             new CreateBackup(environment, tables, rules, service.ids()),

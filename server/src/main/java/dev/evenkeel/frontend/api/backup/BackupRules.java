@@ -6,7 +6,6 @@ import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Arns;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.wire.Shape;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Validation and lookups shared by the backup operations.
 ///
 /// @param archive null if the region has no archive
-record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns, Imitation imitation) {
+record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
   static final String NO_ARCHIVE =
       "This region has no archive for backups: start its nodes with --archive";
 

@@ -72,7 +72,6 @@ final class CreateBackup implements Operation.Blocking {
   public Response run(Members request) {
     PointInTimeRecovery.checkExists(tables, request.need(TABLE));
     Table table = tables.named(request.need(TABLE));
-    rules.imitation().checkContinuousBackups(table);
     Backup backup = create(table, request.need(NAME), ids::backup);
     JsonOut json = JsonOut.start();
     BackupJson.details(backup, rules.retention(), json);

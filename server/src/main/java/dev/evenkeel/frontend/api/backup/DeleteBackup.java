@@ -47,7 +47,6 @@ final class DeleteBackup implements Operation.Blocking {
     if (backup.type() == Backup.Type.SYSTEM && !isObstacle) {
       throw ApiException.validation("A system backup cannot be deleted");
     }
-    rules.imitation().checkAvailable(backup);
     @Nullable Backup deleted =
         rules.requireArchive().backups().change(backup.id(), this::deleteIfUnused);
     if (deleted == null) {

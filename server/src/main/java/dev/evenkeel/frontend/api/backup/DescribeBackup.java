@@ -33,8 +33,7 @@ final class DescribeBackup implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     JsonOut out = JsonOut.start();
-    BackupJson.description(
-        rules.imitation().shown(rules.byArn(request.need(ARN))), rules.retention(), out);
+    BackupJson.description(rules.byArn(request.need(ARN)), rules.retention(), out);
     return Response.ok(out);
   }
 }

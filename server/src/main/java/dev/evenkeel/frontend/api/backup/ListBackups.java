@@ -59,8 +59,7 @@ final class ListBackups implements Operation.Blocking {
     JsonOut out = JsonOut.start().array("BackupSummaries");
     found.stream()
         .limit(limit)
-        .forEach(
-            backup -> BackupJson.summary(rules.imitation().shown(backup), rules.retention(), out));
+        .forEach(backup -> BackupJson.summary(backup, rules.retention(), out));
     out.endArray();
     if (found.size() > limit) {
       out.string("LastEvaluatedBackupArn", found.get(limit - 1).arn());

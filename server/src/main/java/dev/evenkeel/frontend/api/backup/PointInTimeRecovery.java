@@ -29,9 +29,7 @@ final class PointInTimeRecovery {
     JsonOut out =
         JsonOut.start()
             .object("ContinuousBackupsDescription")
-            .string(
-                "ContinuousBackupsStatus",
-                rules.imitation().hasContinuousBackups(table) ? "ENABLED" : "DISABLED")
+            .string("ContinuousBackupsStatus", "ENABLED")
             .object("PointInTimeRecoveryDescription")
             .string("PointInTimeRecoveryStatus", recovery == null ? "DISABLED" : "ENABLED");
     if (recovery != null) {

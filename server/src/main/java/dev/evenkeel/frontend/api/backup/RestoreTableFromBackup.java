@@ -46,7 +46,6 @@ final class RestoreTableFromBackup implements Operation.Blocking {
   public Response run(Members request) {
     rules.requireLocal(request.need(BACKUP));
     Backup backup = rules.byArn(request.need(BACKUP));
-    rules.imitation().checkAvailable(backup);
     if (backup.isDamaged()) {
       throw ApiException.validation(
           "The backup is damaged: "

@@ -12,7 +12,6 @@ import dev.evenkeel.data.model.TableCapacity.BillingMode;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableSettings;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.CapacityRules;
@@ -26,6 +25,7 @@ import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.schema.VectorIndexRules;
 import dev.evenkeel.frontend.api.table.ResourceIds;
 import dev.evenkeel.frontend.api.table.TableJson;
+import dev.evenkeel.frontend.api.table.TableQuotas;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.frontend.api.table.TableWaiter;
@@ -55,7 +55,7 @@ public final class RestoredTables {
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ResourceIds ids;
-  private final Imitation imitation;
+  private final TableQuotas quotas;
 
   /// The shape of a new table's name.
   public static final Shape<String> NAME =
@@ -94,7 +94,7 @@ public final class RestoredTables {
     this.waiter = service.waiter();
     this.partitions = service.partitions();
     this.ids = service.ids();
-    this.imitation = service.imitation();
+    this.quotas = service.quotas();
   }
 
   /// Builds the new table from the source table and the request's overrides.
@@ -172,7 +172,7 @@ public final class RestoredTables {
 
   /// @throws ApiException if a table with that name already exists
   public void add(Table table) {
-    imitation.checkCreation(table);
+    quotas.checkCreation(table);
     if (!tables.catalogue().create(table)) {
       throw exists(table.name());
     }

@@ -10,7 +10,6 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +50,6 @@ final class UpdateContinuousBackups implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     PointInTimeRecovery.checkExists(tables, request.need(TABLE_NAME));
-    Optional.ofNullable(tables.find(request.need(TABLE_NAME)))
-        .ifPresent(rules.imitation()::checkContinuousBackups);
     Members requested = request.need(RECOVERY);
     if (requested.need(ENABLED)) {
       if (rules.archive() == null) {

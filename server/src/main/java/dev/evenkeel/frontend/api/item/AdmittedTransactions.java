@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.item;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.WriteOutcome;
@@ -8,15 +9,16 @@ import dev.evenkeel.cluster.message.WriteOutcome.Reason;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Attempt;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.service.transaction.Coordinator;
 import dev.evenkeel.service.transaction.ItemKey;
 import dev.evenkeel.service.transaction.ReadResult;
+import dev.evenkeel.service.transaction.TokenScope;
 import dev.evenkeel.service.transaction.WriteResult;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,8 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Applies admission control to client transactions before passing them to the coordinator.
@@ -38,15 +38,15 @@ public final class AdmittedTransactions {
   private final Catalogue catalogue;
   private final TableAdmission admission;
   private final Interference interference;
-  private final Imitation imitation;
+  private final ClusterVersion version;
 
   AdmittedTransactions(
       Coordinator coordinator,
       Catalogue catalogue,
       TableAdmission admission,
       Interference interference,
-      Imitation imitation) {
-    this.imitation = imitation;
+      ClusterVersion version) {
+    this.version = version;
     this.interference = interference;
     this.coordinator = coordinator;
     this.catalogue = catalogue;
@@ -55,18 +55,14 @@ public final class AdmittedTransactions {
 
   /// See [Coordinator#write].
   ///
-  /// @param options see [Imitation#tokenScope]
+  /// @param options the members of the request that only affect the response; `NONE` if absent
   public WriteResult write(
       @Nullable String token,
-      Supplier<Stream<String>> options,
+      List<String> options,
       List<TransactionAction> actions,
       ResponseBudget budget) {
     Attempt.onSend();
-    String scope =
-        imitation.tokenScope(() ->
-            Stream.concat(
-                options.get(),
-                actions.stream().map(action -> action.returnsItem() ? "ALL_OLD" : "NONE")));
+    TokenScope scope = new TokenScope(options, version.allows(Feature.TOKEN_SCOPES));
     WriteResult result = admitAndWrite(token, scope, actions, budget);
     for (int i = 0; i < actions.size(); i++) {
       ItemWrite write = actions.get(i).write();
@@ -102,7 +98,7 @@ public final class AdmittedTransactions {
 
   private WriteResult admitAndWrite(
       @Nullable String token,
-      String scope,
+      TokenScope scope,
       List<TransactionAction> actions,
       ResponseBudget budget) {
     List<TableSchema> tables = actions.stream().map(action -> action.write().table()).toList();

@@ -14,7 +14,6 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Attempt;
 import dev.evenkeel.frontend.api.Caller;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.platform.memory.HeapCache;
@@ -34,7 +33,6 @@ public final class ItemService {
   private final Expressions expressions;
   private final ClusterVersion version;
   private final Interference interference;
-  private final Imitation imitation;
 
   public ItemService(
       Catalogue catalogue,
@@ -42,9 +40,7 @@ public final class ItemService {
       TableAdmission admission,
       IndexWait indexWait,
       ClusterVersion version,
-      Imitation imitation,
       HeapCache cache) {
-    this.imitation = imitation;
     this.version = version;
     this.catalogue = catalogue;
     this.admission = admission;
@@ -55,7 +51,6 @@ public final class ItemService {
   }
 
   private ItemService(ItemService other, Interference interference) {
-    this.imitation = other.imitation;
     this.version = other.version;
     this.catalogue = other.catalogue;
     this.admission = other.admission.observed(interference::throttles, interference::onConsumed);
@@ -74,17 +69,13 @@ public final class ItemService {
     return router;
   }
 
-  public Imitation imitation() {
-    return imitation;
-  }
-
   public IndexWait indexWait() {
     return indexWait;
   }
 
   /// Wraps a transaction coordinator with admission control.
   public AdmittedTransactions admitted(Coordinator coordinator) {
-    return new AdmittedTransactions(coordinator, catalogue, admission, interference, imitation);
+    return new AdmittedTransactions(coordinator, catalogue, admission, interference, version);
   }
 
   /// Whether Query rejects a start key that no item can follow. Nodes of older releases return such

@@ -8,7 +8,6 @@ import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.expression.KeyAttributes;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
@@ -157,12 +156,11 @@ final class TransactActions {
           .attributes(_ -> PARAMETERS.of(in, expressions).attributes(UPDATE_EXPRESSION, null));
     }
 
-    static ParsedAction parse(Members in, Expressions expressions, Imitation imitation) {
+    static ParsedAction parse(Members in, Expressions expressions) {
       ConditionParameters parameters = PARAMETERS.of(in, expressions);
       parameters.checkCombination(UPDATE_EXPRESSION, null);
       BinaryItem key = in.need(KEY);
       ConditionParameters.WithUpdate parsed = parameters.withUpdate(UPDATE_EXPRESSION, null);
-      imitation.checkUpdateExpression(parsed.update());
       return new ParsedAction(
           in.need(PARAMETERS.tableName),
           lookup(key),

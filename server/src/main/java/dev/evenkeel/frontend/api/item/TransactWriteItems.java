@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
 
 /// Atomically puts, updates, deletes and checks up to 100 items in one or more tables.
 ///
@@ -107,10 +106,9 @@ final class TransactWriteItems implements Operation.WithCaller {
     WriteResult result =
         transactions.write(
             in.get(CLIENT_REQUEST_TOKEN),
-            () ->
-                Stream.of(
-                    in.get(RETURN_CONSUMED_CAPACITY, "NONE"),
-                    in.get(RETURN_ITEM_COLLECTION_METRICS, "NONE")),
+            List.of(
+                in.get(RETURN_CONSUMED_CAPACITY, "NONE"),
+                in.get(RETURN_ITEM_COLLECTION_METRICS, "NONE")),
             actions,
             caller.budget());
     return switch (result) {
@@ -157,7 +155,7 @@ final class TransactWriteItems implements Operation.WithCaller {
       return TransactActions.Put.parse(item.need(PUT), expressions);
     }
     if (item.has(UPDATE)) {
-      return TransactActions.Update.parse(item.need(UPDATE), expressions, service.imitation());
+      return TransactActions.Update.parse(item.need(UPDATE), expressions);
     }
     return item.has(DELETE)
         ? TransactActions.Delete.parse(item.need(DELETE), expressions)

@@ -85,9 +85,7 @@ final class UpdateItem implements Operation {
         parameters.withUpdate(UPDATE_EXPRESSION, ATTRIBUTE_UPDATES);
     String tableName = in.need(TABLE_NAME);
     reply.markRequestValid();
-    if (in.has(UPDATE_EXPRESSION)) {
-      service.imitation().checkUpdateExpression(parsed.update());
-    }
+
     TableSchema table = service.table(tableName);
     ItemWrite write = ItemWrites.update(table, key, parsed.update(), parsed.condition());
     WriteResponse response =

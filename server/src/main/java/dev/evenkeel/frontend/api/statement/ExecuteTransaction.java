@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs up to 100 single-item PartiQL statements as one transaction: either an atomic read, or
@@ -200,7 +199,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     WriteResult result =
         transactions.write(
             in.get(CLIENT_REQUEST_TOKEN),
-            () -> Stream.of(in.get(RETURN_CONSUMED_CAPACITY, "NONE")),
+            List.of(in.get(RETURN_CONSUMED_CAPACITY, "NONE")),
             actions,
             budget);
     return switch (result) {

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.statement;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.Condition;
+import dev.evenkeel.data.expression.KeyAttributes;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
@@ -168,12 +169,12 @@ final class StatementPreparation {
     }
   }
 
-  private ReadPlan plan(BoundStatement.Select select, KeySchema keys) {
+  private static ReadPlan plan(BoundStatement.Select select, KeySchema keys) {
     ReadPlan plan = select.plan(keys);
     if (plan instanceof ReadPlan.Ranges keyed) {
       for (ReadPlan.KeyRange range : keyed.ranges()) {
         if (range.filter() != null) {
-          service.imitation().checkKeyedFilter(range.filter(), keys);
+          KeyAttributes.rejectNegatedInBranch(range.filter(), keys);
         }
       }
     }

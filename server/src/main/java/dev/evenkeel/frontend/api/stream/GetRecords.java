@@ -5,7 +5,6 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Caller;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -28,15 +27,10 @@ final class GetRecords implements Operation.WithCaller {
 
   private static final int BYTES_TYPICAL = 4096;
 
-  /// Ends an iterator whose page is empty on purpose. No other iterator has this character.
-  private static final String EMPTY_PAGE = "~";
-
   private final StreamReader streams;
-  private final Imitation imitation;
   private final RecordJson json;
 
-  GetRecords(StreamReader streams, Arns arns, Imitation imitation) {
-    this.imitation = imitation;
+  GetRecords(StreamReader streams, Arns arns) {
     this.streams = streams;
     this.json = new RecordJson(streams, arns);
   }
@@ -66,9 +60,6 @@ final class GetRecords implements Operation.WithCaller {
               + Limits.GET_RECORDS_MAX);
     }
     String iterator = request.need(ITERATOR);
-    if (iterator.endsWith(EMPTY_PAGE)) {
-      return emptyPage(iterator.substring(0, iterator.length() - EMPTY_PAGE.length()), budget);
-    }
     StreamReader.Records read =
         streams.records(iterator, limit, budget.reservePage(StreamReader.BYTES_MAX));
     JsonOut out = JsonOut.start(BYTES_TYPICAL, budget).array("Records");
@@ -77,15 +68,6 @@ final class GetRecords implements Operation.WithCaller {
     }
     out.endArray();
     ShardIterator next = read.next();
-    String suffix = !read.records().isEmpty() && imitation.hasEmptyPages() ? EMPTY_PAGE : "";
-    return Response.ok(
-        out.string("NextShardIterator", next == null ? null : next.encode() + suffix));
-  }
-
-  /// The read only reports an iterator that is invalid, expired or trimmed.
-  private Response emptyPage(String iterator, ResponseBudget budget) {
-    var _ = streams.records(iterator, 1, budget.reservePage(StreamReader.BYTES_MAX));
-    return Response.ok(
-        JsonOut.start().array("Records").endArray().string("NextShardIterator", iterator));
+    return Response.ok(out.string("NextShardIterator", next == null ? null : next.encode()));
   }
 }

@@ -14,7 +14,6 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Arns;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -95,7 +94,7 @@ final class CreateTable implements Operation.Blocking {
   private final TableWaiter waiter;
   private final PolicyRules policies;
   private final ResourceIds ids;
-  private final Imitation imitation;
+  private final TableQuotas quotas;
   private final EncryptionRules encryption;
 
   CreateTable(TableService service, PolicyRules policies) {
@@ -108,7 +107,7 @@ final class CreateTable implements Operation.Blocking {
     this.json = service.json();
     this.waiter = service.waiter();
     this.ids = service.ids();
-    this.imitation = service.imitation();
+    this.quotas = service.quotas();
     this.encryption = service.encryption();
   }
 
@@ -183,7 +182,7 @@ final class CreateTable implements Operation.Blocking {
             tags,
             written,
             Table.Status.CREATING);
-    imitation.checkCreation(table);
+    quotas.checkCreation(table);
     return table;
   }
 

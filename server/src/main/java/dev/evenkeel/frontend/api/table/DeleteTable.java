@@ -3,7 +3,6 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -24,14 +23,14 @@ final class DeleteTable implements Operation.Blocking {
   private final TableWaiter waiter;
 
   private final ReplicaChanges replicas;
-  private final Imitation imitation;
+  private final TableQuotas quotas;
 
   DeleteTable(TableService service, ReplicaChanges replicas) {
     this.replicas = replicas;
     this.tables = service.tables();
     this.json = service.json();
     this.waiter = service.waiter();
-    this.imitation = service.imitation();
+    this.quotas = service.quotas();
   }
 
   @Override
@@ -58,7 +57,7 @@ final class DeleteTable implements Operation.Blocking {
               }
               TableStates.checkDeletable(table);
               checkUnprotected(table);
-              imitation.checkDeletion(table);
+              quotas.checkDeletion(table);
               return table.global() != null && table.global().isMember()
                   ? table
                   : table.with(Table.Status.DELETING);

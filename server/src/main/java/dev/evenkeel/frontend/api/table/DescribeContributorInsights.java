@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.TableSettings.Insights;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -22,11 +21,9 @@ final class DescribeContributorInsights implements Operation.Blocking {
   private static final Structure SHAPE = INPUT.build();
 
   private final TableResolver tables;
-  private final Imitation imitation;
 
-  DescribeContributorInsights(TableResolver tables, Imitation imitation) {
+  DescribeContributorInsights(TableResolver tables) {
     this.tables = tables;
-    this.imitation = imitation;
   }
 
   @Override
@@ -46,10 +43,10 @@ final class DescribeContributorInsights implements Operation.Blocking {
     @Nullable Insights insights = target.insights();
     JsonOut out = target.write(JsonOut.start());
     if (insights == null) {
-      return Response.ok(out.string("ContributorInsightsStatus", target.status(imitation)));
+      return Response.ok(out.string("ContributorInsightsStatus", target.status()));
     }
     return Response.ok(
-        out.string("ContributorInsightsStatus", target.status(imitation))
+        out.string("ContributorInsightsStatus", target.status())
             .seconds("LastUpdateDateTime", insights.changedMillis())
             .string("ContributorInsightsMode", InsightsTarget.mode(insights)));
   }

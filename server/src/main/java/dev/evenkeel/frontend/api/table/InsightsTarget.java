@@ -4,7 +4,6 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSettings.Insights;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +49,7 @@ record InsightsTarget(Table table, @Nullable TableIndex index) {
     return table.settings().insights().get(number());
   }
 
-  String status(Imitation imitation) {
-    if (imitation.isChangingInsights(number())) {
-      return insights() == null ? "DISABLING" : "ENABLING";
-    }
+  String status() {
     return insights() == null ? "DISABLED" : "ENABLED";
   }
 

@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -27,11 +26,9 @@ final class ListContributorInsights implements Operation.Blocking {
   private static final Structure SHAPE = INPUT.build();
 
   private final TableResolver tables;
-  private final Imitation imitation;
 
-  ListContributorInsights(TableResolver tables, Imitation imitation) {
+  ListContributorInsights(TableResolver tables) {
     this.tables = tables;
-    this.imitation = imitation;
   }
 
   @Override
@@ -64,7 +61,7 @@ final class ListContributorInsights implements Operation.Blocking {
         .forEach(target ->
             target
                 .write(out.object())
-                .string("ContributorInsightsStatus", target.status(imitation))
+                .string("ContributorInsightsStatus", target.status())
                 .string(
                     "ContributorInsightsMode",
                     InsightsTarget.mode(Objects.requireNonNull(target.insights())))

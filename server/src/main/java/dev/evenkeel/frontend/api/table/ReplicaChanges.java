@@ -5,7 +5,6 @@ import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.SharedSettings;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.schema.ReplicaUpdate;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,7 +17,7 @@ public final class ReplicaChanges {
   private final TableResolver tables;
   private final TableWaiter waiter;
   private final Coordination coordination;
-  private final Imitation imitation;
+  private final TableQuotas quotas;
 
   /// Agrees on changes with the other regions. Each method takes the table as the request has
   /// validated it.
@@ -32,7 +31,7 @@ public final class ReplicaChanges {
     this.tables = service.tables();
     this.waiter = service.waiter();
     this.coordination = coordination;
-    this.imitation = service.imitation();
+    this.quotas = service.quotas();
   }
 
   /// Works like [TableWaiter#change]. A change to the shared settings of a global table is proposed
@@ -45,7 +44,7 @@ public final class ReplicaChanges {
             tables,
             name,
             table -> {
-              Table next = imitation.checkChange(table, change.apply(table));
+              Table next = quotas.checkChange(table, change.apply(table));
               seen.set(table);
               requested.set(next);
               return isShared(table, next) ? table : next;
@@ -66,7 +65,7 @@ public final class ReplicaChanges {
       awaitSettled(stored);
       next = next.with(Table.Status.UPDATING);
     }
-    imitation.onChange(Objects.requireNonNull(seen.get()), next);
+    quotas.onChange(Objects.requireNonNull(seen.get()), next);
     return next;
   }
 
@@ -88,7 +87,7 @@ public final class ReplicaChanges {
           table,
           update.region(),
           update.overrides(SharedSettings.Overrides.NONE, SharedSettings.of(table)));
-      imitation.onReplicaAdded(table, update.region());
+      quotas.onReplicaAdded(table, update.region());
     } else if (global != null
         && !global.isMember()
         && update.action() == ReplicaUpdate.Action.DISASSOCIATE) {

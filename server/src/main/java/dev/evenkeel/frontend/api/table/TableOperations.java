@@ -46,9 +46,9 @@ public final class TableOperations {
             new DescribeEndpoints(endpoint.address()),
             new DescribeTimeToLive(tables),
             new UpdateTimeToLive(replicas, waiter),
-            new DescribeContributorInsights(tables, service.imitation()),
-            new UpdateContributorInsights(environment.clock(), tables, service.imitation()),
-            new ListContributorInsights(tables, service.imitation()),
+            new DescribeContributorInsights(tables),
+            new UpdateContributorInsights(environment.clock(), tables),
+            new ListContributorInsights(tables),
             new PutResourcePolicy(metadata, policies),
             new GetResourcePolicy(metadata),
             new DeleteResourcePolicy(metadata)));

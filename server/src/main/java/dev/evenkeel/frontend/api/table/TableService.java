@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.cluster.catalogue.TableStatistics;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.schema.EncryptionRules;
 import dev.evenkeel.frontend.api.schema.InitialPartitions;
 import dev.evenkeel.platform.environment.Environment;
@@ -15,7 +14,7 @@ public final class TableService {
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ResourceIds ids;
-  private final Imitation imitation;
+  private final TableQuotas quotas;
   private final EncryptionRules encryption;
 
   /// Creates the service.
@@ -27,10 +26,10 @@ public final class TableService {
       TableStatistics statistics,
       TableWaiter waiter,
       Supplier<Integer> partitions,
-      Imitation imitation,
+      TableQuotas quotas,
       EncryptionRules encryption) {
     this.encryption = encryption;
-    this.imitation = imitation;
+    this.quotas = quotas;
     this.environment = environment;
     this.tables = tables;
     this.json = new TableJson(statistics, environment.clock(), tables.arns());
@@ -67,7 +66,7 @@ public final class TableService {
     return encryption;
   }
 
-  public Imitation imitation() {
-    return imitation;
+  public TableQuotas quotas() {
+    return quotas;
   }
 }

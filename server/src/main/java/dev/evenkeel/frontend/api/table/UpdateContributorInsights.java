@@ -1,8 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
-import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings.Insights;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -31,12 +29,10 @@ final class UpdateContributorInsights implements Operation.Blocking {
 
   private final Clock clock;
   private final TableResolver tables;
-  private final Imitation imitation;
 
-  UpdateContributorInsights(Clock clock, TableResolver tables, Imitation imitation) {
+  UpdateContributorInsights(Clock clock, TableResolver tables) {
     this.clock = clock;
     this.tables = tables;
-    this.imitation = imitation;
   }
 
   @Override
@@ -57,15 +53,12 @@ final class UpdateContributorInsights implements Operation.Blocking {
             : null;
     @Nullable String index = request.get(INDEX_NAME);
     InsightsTarget target = InsightsTarget.of(tables.named(request.need(TABLE_NAME)), index);
-    Table changed =
-        tables.change(
-            request.need(TABLE_NAME),
-            table -> {
-              long number = InsightsTarget.of(table, index).number();
-              return imitation.checkChange(
-                  table, table.withSettings(settings -> settings.withInsights(number, next)));
-            });
-    imitation.onChange(target.table(), changed);
+    tables.change(
+        request.need(TABLE_NAME),
+        table -> {
+          long number = InsightsTarget.of(table, index).number();
+          return table.withSettings(settings -> settings.withInsights(number, next));
+        });
     JsonOut out = target.write(JsonOut.start());
     String off = target.insights() == null ? "DISABLED" : "DISABLING";
     return Response.ok(

@@ -21,7 +21,6 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.service.transfer.ExportFilter;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,9 +139,6 @@ final class ExportTableToPointInTime implements Operation.Blocking {
     Backup.Moment end = select(table, period == null ? request.get(TIME) : period.get(TO), times);
     long from = period == null ? 0 : select(table, period.need(FROM), times).micros();
     Transfer.Export spec = spec(request, from, end.micros(), times);
-    if (spec.isIncremental()) {
-      requests.imitation().checkExportPeriod(Duration.of(end.micros() - from, ChronoUnit.MICROS));
-    }
     var _ = new ExportFilter(spec.filter(), table.schema().keys());
     requests.bucket(spec.bucket(), "s3Bucket");
     List<Backup> backups =

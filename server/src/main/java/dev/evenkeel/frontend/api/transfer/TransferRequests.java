@@ -10,7 +10,6 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.table.ResourceIds;
 import dev.evenkeel.frontend.api.wire.Shape;
@@ -30,8 +29,7 @@ public record TransferRequests(
     Bucket.Resolver buckets,
     ClusterVersion version,
     BackupOperations.@Nullable Archive archive,
-    ResourceIds ids,
-    Imitation imitation) {
+    ResourceIds ids) {
   static final Shape<String> BUCKET = Shape.string(0, 255);
   static final Shape<String> PREFIX = Shape.string(0, 1024);
 

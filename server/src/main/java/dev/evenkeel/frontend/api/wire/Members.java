@@ -66,9 +66,14 @@ public final class Members {
 
   /// Returns a string member by name, or null if the request or its structure has none.
   public @Nullable String text(String name) {
+    return find(name) instanceof String text ? text : null;
+  }
+
+  /// Returns a member by name, or null if the request or its structure has none.
+  public @Nullable Object find(String name) {
     for (Member<?> member : structure.members()) {
-      if (member.name().equals(name) && values[member.ordinal] instanceof String text) {
-        return text;
+      if (member.name().equals(name)) {
+        return values[member.ordinal];
       }
     }
     return null;

@@ -15,7 +15,6 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
@@ -76,7 +75,6 @@ public final class AuthorizationCost {
                     new Telemetry()),
                 (_, _) -> null,
                 new ClusterVersion(new InMemorySystemTable()),
-                Imitation.NONE,
                 environment.memory().heap().cache()));
   }
 

@@ -174,6 +174,19 @@ class TransactWriteItemsTest {
         .contains("'n':{'N':'1'}");
   }
 
+  @Test
+  void tokenCoversTheOptionsOfItsRequest() {
+    String token = "'ClientRequestToken':'t'";
+    String total = token + ",'ReturnConsumedCapacity':'TOTAL'";
+    database.ok("TransactWriteItems", with(total, add("a")));
+    database.ok(
+        "TransactWriteItems", with(total + ",'ReturnItemCollectionMetrics':'NONE'", add("a")));
+    for (String other : new String[] {token, total + ",'ReturnItemCollectionMetrics':'SIZE'"}) {
+      assertThat(database.rejection("TransactWriteItems", with(other, add("a"))))
+          .startsWith("IdempotentParameterMismatchException");
+    }
+  }
+
   private static String add(String key) {
     return "{'Update':{'TableName':'Tab','Key':{'h':{'S':'%s'}},'UpdateExpression':'ADD n :n',"
             .formatted(key)
