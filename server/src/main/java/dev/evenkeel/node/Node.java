@@ -368,7 +368,7 @@ final class Node implements LocalRegions.Node {
     AccessKeys accessKeys = Objects.requireNonNull(keys);
     Clock time = agreedTime(opened);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
-    encryption.start(runner, encrypted, accessKeys, database::allowsEncryption);
+    encryption.start(runner, encrypted, accessKeys);
     if (objects instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
     }

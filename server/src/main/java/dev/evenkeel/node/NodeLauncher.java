@@ -5,7 +5,6 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.TestSettings;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.directory.DataDirectory;
@@ -115,18 +114,6 @@ public final class NodeLauncher implements Launcher {
       throw CommandException.failure("permission denied: " + e.getFile());
     } catch (IOException e) {
       throw CommandException.failure("cannot dump to " + output + ": " + e.getMessage());
-    }
-  }
-
-  @Override
-  public void require(Feature feature, Settings settings) throws CommandException {
-    if (!feature.isIn(DataDirectory.clusterVersion(settings.dataDirectory()))) {
-      throw CommandException.failure(
-          "cluster version "
-              + feature.version()
-              + " is required for "
-              + feature.description()
-              + ": upgrade and start all nodes, then run 'evenkeel upgrade finalize'");
     }
   }
 

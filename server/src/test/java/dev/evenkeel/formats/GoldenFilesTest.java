@@ -80,7 +80,7 @@ class GoldenFilesTest {
   void everyClusterVersionHasSamples() {
     assertThat(entries.stream().map(Golden::version).distinct())
         .containsExactlyElementsOf(
-            IntStream.rangeClosed(Feature.OLDEST, Feature.NEWEST).boxed().toList());
+            IntStream.rangeClosed(Feature.UNRECORDED, Feature.NEWEST).boxed().toList());
   }
 
   private static void checkOutputs(Golden entry) throws IOException {

@@ -122,6 +122,10 @@ final class SystemRecordSamples {
   private static <T> Decoded decode(Codec<T> codec, BinaryItem item) {
     T value = codec.decoder().apply(ItemFields.of(item));
     String key = SystemTable.key(item);
+    if (item.toMap().keySet().stream().anyMatch(name -> name.endsWith(" events"))) {
+      // These attributes of the cluster version are no longer read or written.
+      return new Decoded(List.of(key, value));
+    }
     return new Decoded(List.of(key, value))
         .writes(
             item.bytes(),

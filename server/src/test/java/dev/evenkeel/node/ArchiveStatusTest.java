@@ -8,6 +8,7 @@ import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
@@ -17,10 +18,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Verifies that every node and router reports the archive status of the whole region.
 @Tag("seeded")
 @Tag("extended")
+@ExtendWith(Silence.class)
 class ArchiveStatusTest {
   private static final HealthVerdict HEALTHY =
       new HealthVerdict(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.node.wiring.Database;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -16,10 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Tests the status report while a node that lost its disk is being rebuilt.
 @Tag("extended")
 @Tag("seeded")
+@ExtendWith(Silence.class)
 class RebuildStatusTest {
   private static final long SECOND = 1_000_000_000;
   private static final Pattern REPAIR =

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Crashes a node at each disk operation of its first start. The next start must initialize the
 /// node again, but never once the first start could have made a Paxos promise.
 @Tag("seeded")
+@ExtendWith(Silence.class)
 class FirstStartTest {
   private static final StorageOptions STORAGE = new StorageOptions(Duration.ofSeconds(1), 3);
 

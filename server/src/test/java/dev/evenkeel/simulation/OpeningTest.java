@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Tests opening a replica on a node whose store is failing.
 @Tag("seeded")
+@ExtendWith(Silence.class)
 class OpeningTest {
   private static final long GROUP = 77;
 

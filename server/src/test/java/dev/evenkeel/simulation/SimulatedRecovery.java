@@ -66,9 +66,7 @@ public final class SimulatedRecovery {
                 .service());
     ClusterIdentity cluster =
         new ClusterIdentity(
-            ClusterIdentity.Stage.MEMBER,
-            shown.cluster().toString(),
-            Feature.QUORUM_RECOVERY.version());
+            ClusterIdentity.Stage.MEMBER, shown.cluster().toString(), Feature.OLDEST);
     survivors.forEach((node, before) -> {
       SimulatedNode<Recovery.Plan> built =
           runOn(

@@ -3,7 +3,6 @@ package dev.evenkeel.simulation;
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Roster;
@@ -210,9 +209,6 @@ public final class ZonedNode {
   }
 
   /// Runs a release that supports cluster versions up to the given one, from the next start on.
-  ///
-  /// No release below [Feature#PEER_MIN] can join a cluster. Such a version stands for the previous
-  /// release in a cluster that the older one has bootstrapped, and that nobody has finalized since.
   public void runVersion(int version) {
     nextVersion = version;
   }
@@ -232,26 +228,10 @@ public final class ZonedNode {
     if (zone().isEmpty()) {
       cluster = ClusterIdentity.NEW;
     }
-    int supported = Math.max(version, Feature.PEER_MIN);
-    if (cluster.versionMin() > supported) {
+    if (cluster.versionMin() > version) {
       throw new AssertionError("node %d cannot open its data directory".formatted(number));
     }
-    if (version < supported && !zone().isEmpty() && cluster.equals(ClusterIdentity.NEW)) {
-      cluster = leftByOldRelease();
-    }
-    return new Affiliation(cluster, supported, saved -> cluster = saved);
-  }
-
-  /// Returns the identity that an old release saves just before it bootstraps the cluster.
-  private ClusterIdentity leftByOldRelease() {
-    if (!Feature.CLUSTER_IDENTITY.isIn(version)) {
-      return ClusterIdentity.UNIDENTIFIED;
-    }
-    if (number != 1 || machine.incarnations() > 1) {
-      return ClusterIdentity.NEW;
-    }
-    String id = RegionId.random(region.simulator().stream("ID of " + region.name()));
-    return new ClusterIdentity(ClusterIdentity.Stage.BOOTSTRAPPING, id, version);
+    return new Affiliation(cluster, version, saved -> cluster = saved);
   }
 
   private Database open(Environment environment, ItemStore store) throws IOException {

@@ -60,10 +60,16 @@ final class ReleasedDataTest {
   private static final String ORDERS = "orders";
   private static final String MARKER = "evenkeel.format";
 
+  private static final String FORMAT = "evenkeel data directory, format ";
+
   @TempDir Path home;
 
   static Stream<Archive> clusters() throws IOException {
     return Archive.all().stream().filter(Archive::hasWrittenData);
+  }
+
+  static List<Archive> nodes() throws IOException {
+    return Archive.of(Form.NODES);
   }
 
   static List<Archive> keys() throws IOException {
@@ -101,16 +107,49 @@ final class ReleasedDataTest {
       if (archive.form() != Form.NODES) {
         assertThat(directory.resolve(MARKER))
             .as("a single process finalizes the upgrade")
-            .hasContent("evenkeel data directory, format " + Feature.NEWEST);
+            .hasContent(FORMAT + Feature.NEWEST);
       }
+    }
+  }
+
+  /// A migration marks the directory, and then stores the version. Node 1 has crashed between the
+  /// two steps, node 2 before them, and node 3 stays down until the others have finished.
+  @ParameterizedTest
+  @MethodSource("nodes")
+  @Execution(CONCURRENT)
+  void aQuorumCompletesAnInterruptedMigration(Archive archive) throws Exception {
+    Path directory = archive.unpack(home);
+    Files.writeString(directory.resolve("node-1").resolve(MARKER), FORMAT + Feature.OLDEST + "\n");
+    var nodes = ReleasedRegion.nodes();
+    try (ReleasedRegion quorum = ReleasedRegion.startNodes(directory, nodes, List.of(1, 2))) {
+      assertMigrated(quorum, directory.resolve("node-2"));
+      try (ReleasedRegion late = ReleasedRegion.startNodes(directory, nodes, List.of(3))) {
+        assertMigrated(late, directory.resolve("node-3"));
+      }
+    }
+  }
+
+  private static void assertMigrated(ReleasedRegion region, Path directory) throws Exception {
+    assertThat(directory.resolve(MARKER)).hasContent(FORMAT + Feature.OLDEST);
+    assertThat(region.client().call("EvenkeelAdmin_1.DescribeUpgrade", "{}").ok().body())
+        .contains("\"clusterVersion\":" + Feature.OLDEST);
+    try (DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
+      assertItems(ddb);
+      assertIndexes(ddb);
     }
   }
 
   private static void assertVersionCanBeKept(Path directory) throws Exception {
     String released = Files.readString(directory.resolve(MARKER));
-    try (ReleasedRegion region = ReleasedRegion.start(Form.REGION, directory, "keep-version=true");
-        DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
-      assertItems(ddb);
+    if (released.strip().equals(FORMAT + Feature.OLDEST)) {
+      try (ReleasedRegion region =
+              ReleasedRegion.start(Form.REGION, directory, "keep-version=true");
+          DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
+        assertItems(ddb);
+      }
+    } else {
+      assertThatThrownBy(() -> ReleasedRegion.start(Form.REGION, directory, "keep-version=true"))
+          .hasMessageContaining("start without --keep-version");
     }
     assertThat(directory.resolve(MARKER)).hasContent(released);
   }

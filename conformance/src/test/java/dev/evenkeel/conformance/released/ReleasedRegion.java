@@ -41,7 +41,8 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
       case CONFIGURED, RETAINED -> startOne(data, more, "zones=1", archive);
       case ENCRYPTED ->
           startOne(data, more, archive, "encryption-keys=" + directory.resolve("archive.keys"));
-      case NODES, RECOVERED, UNDONE, UNFINALIZED -> startNodes(directory, more);
+      case NODES, RECOVERED, UNDONE, UNFINALIZED ->
+          startNodes(directory, nodes(), List.of(1, 2, 3), more);
     };
   }
 
@@ -79,10 +80,14 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
   }
 
   /// Starts the nodes concurrently, because each blocks until the cluster is up.
-  private static ReleasedRegion startNodes(Path directory, String... more) throws Exception {
-    SortedMap<Integer, MemberSettings.Peer> nodes = nodes();
+  static ReleasedRegion startNodes(
+      Path directory,
+      SortedMap<Integer, MemberSettings.Peer> nodes,
+      List<Integer> numbers,
+      String... more)
+      throws Exception {
     List<Callable<Launcher.Running>> starts = new ArrayList<>();
-    for (int number : nodes.keySet()) {
+    for (int number : numbers) {
       starts.add(() -> startNode(directory, "node-" + number, number, nodes, more));
     }
     return new ReleasedRegion(runConcurrently(starts));
@@ -108,7 +113,7 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     return start(SettingsFixture.of(directory.resolve(subdirectory), flags.toArray(String[]::new)));
   }
 
-  private static SortedMap<Integer, MemberSettings.Peer> nodes() {
+  static SortedMap<Integer, MemberSettings.Peer> nodes() {
     SortedMap<Integer, MemberSettings.Peer> nodes = new TreeMap<>();
     for (int number = 1; number <= NODES; number++) {
       String zone = Character.toString('a' + number - 1);

@@ -318,7 +318,7 @@ final class ReleasedStatesTest {
   @ParameterizedTest
   @MethodSource("unfinalized")
   @Execution(CONCURRENT)
-  void unfinalizedClusterKeepsItsVersionAndCanBeFinalized(Archive archive) throws Exception {
+  void unfinalizedClusterIsMigratedAndCanBeFinalized(Archive archive) throws Exception {
     Path directory = archive.unpack(home);
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory)) {
       AccessClient client = region.client();
@@ -326,7 +326,7 @@ final class ReleasedStatesTest {
       notes.write("new");
       notes.restoreBackup("first").assertHas("first");
       assertThat(number(admin(client, "DescribeUpgrade", "{}"), "clusterVersion"))
-          .hasToString(fact(directory, "cluster-version"));
+          .isEqualTo(Feature.OLDEST);
 
       // Finalization is rejected until the nodes have reported their versions to each other.
       Await.value(

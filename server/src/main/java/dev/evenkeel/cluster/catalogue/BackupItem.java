@@ -39,13 +39,6 @@ final class BackupItem implements PagedCodec<Backup> {
 
   private BackupItem() {}
 
-  /// Returns an upper bound of the bytes that the splits and parts take in a backup's item, if it
-  /// has no pages.
-  static long unpagedBytes(Table table) {
-    return PartitioningItem.bytes(table, false)
-        + table.schema().partitioning().all().stream().mapToLong(BackupStore::partBytes).sum();
-  }
-
   @Override
   public List<Prefix<?>> prefixes(Backup backup) {
     List<Prefix<?>> all = new ArrayList<>(TableItem.CODEC.prefixes(backup.table()));

@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupPositions;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import java.util.Comparator;
@@ -58,23 +57,12 @@ public final class BackupStore implements JobSource {
         listener);
   }
 
-  /// @throws ApiException if a backup of the table needs a later cluster version
-  public void checkSize(Table table) {
-    if (BackupItem.unpagedBytes(table) > Catalogue.LIST_BYTES_MAX) {
-      new ClusterVersion(items).require(Feature.UNBOUNDED_RECORDS);
-    }
-  }
-
   /// Returns an upper bound of the bytes that a partition's part takes in a backup's record.
   public static long partBytes(Partition partition) {
     return (long) BackupItem.PART_BYTES + partition.from().length() + partition.to().length();
   }
 
-  /// @throws ApiException if the backup needs a later cluster version
   public void add(Backup backup) {
-    if (backup.needsLedgerSplits()) {
-      new ClusterVersion(items).require(Feature.LEDGER_SPLITS);
-    }
     records.replace(key(backup), null, backup);
     listeners.forEach(Runnable::run);
   }

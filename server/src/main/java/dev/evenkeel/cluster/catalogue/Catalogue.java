@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
@@ -95,8 +94,6 @@ public final class Catalogue {
 
   private volatile Partitioning ledger = new Partitioning(ReservedGroups.LEDGER, 1);
 
-  private volatile ClusterVersion.State version = ClusterVersion.State.NEVER_FINALIZED;
-
   /// The groups of all tables.
   private final AtomicLong groups = new AtomicLong();
 
@@ -179,8 +176,6 @@ public final class Catalogue {
         Partitioning next = LedgerRecord.CODEC.decode(item).value();
         next.splitsSince(ledger).forEach(splitListener);
         ledger = next;
-      } else if (key.equals(ClusterVersion.KEY)) {
-        version = ClusterVersion.CODEC.decode(item).value();
       }
     }
     for (ItemListener listener : itemListeners) {
@@ -213,11 +208,6 @@ public final class Catalogue {
   /// Returns the partitioning of the transaction ledger; see [LedgerRecord].
   public Partitioning ledger() {
     return ledger;
-  }
-
-  /// Returns the cluster version as of the last refresh.
-  public ClusterVersion.State version() {
-    return version;
   }
 
   /// Returns the table for a data-plane request.
@@ -365,10 +355,7 @@ public final class Catalogue {
   ///   block.
   public void checkRoomForSplit(Table table) {
     requireRoomFor(Split.CHILDREN);
-    if (PartitioningItem.bytes(table, false) > LIST_BYTES_MAX) {
-      new ClusterVersion(items).require(Feature.UNBOUNDED_RECORDS);
-    }
-    if (PartitioningItem.bytes(table, true) > LIST_BYTES_MAX) {
+    if (PartitioningItem.bytes(table) > LIST_BYTES_MAX) {
       throw ApiException.of(
           ApiException.Kind.LIMIT_EXCEEDED,
           "Table "

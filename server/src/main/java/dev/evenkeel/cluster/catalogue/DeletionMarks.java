@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Stores the marks of expired backups and history in the system table, from cluster version 6 on.
-/// Thread-safe. All methods block.
+/// Stores the marks of expired backups and history in the system table. Thread-safe. All methods
+/// block.
 ///
 /// Each mark is the item `expired/<ID>`, and `running-time` is the counter that measures the waits.
 /// An operator requests a cleanup through `archive-cleanup`.

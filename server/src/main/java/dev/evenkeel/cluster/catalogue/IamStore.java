@@ -1,6 +1,5 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.model.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -12,27 +11,15 @@ public final class IamStore {
   private final SystemTable items;
   private final IamView view;
   private final CatalogueRefresher refresher;
-  private final ClusterVersion version;
 
-  public IamStore(
-      SystemTable items, IamView view, CatalogueRefresher refresher, ClusterVersion version) {
+  public IamStore(SystemTable items, IamView view, CatalogueRefresher refresher) {
     this.items = items;
     this.view = view;
     this.refresher = refresher;
-    this.version = version;
   }
 
   public IamView view() {
     return view;
-  }
-
-  public ClusterVersion version() {
-    return version;
-  }
-
-  /// Whether the cluster version allows these records. Does not block.
-  public boolean isEnabled() {
-    return version.allows(Feature.ACCESS_CONTROL);
   }
 
   /// Brings the view up to date; see [CatalogueRefresher#catchUp].
@@ -40,14 +27,13 @@ public final class IamStore {
     refresher.catchUp();
   }
 
-  /// Adds to the [RemovedKeys] if the cluster version allows that, and returns all of them.
+  /// Adds to the [RemovedKeys], and returns all of them.
   public Map<String, Long> addRemovedKeys(Map<String, Long> removals) {
-    return version.allows(Feature.REMOVED_KEYS) ? new RemovedKeys(items).add(removals) : Map.of();
+    return new RemovedKeys(items).add(removals);
   }
 
   /// Returns false if an entity of this kind and name exists.
   public boolean create(IamEntity entity) {
-    version.require(Feature.ACCESS_CONTROL);
     boolean isCreated = record(entity).create(entity) != null;
     refresh();
     return isCreated;
@@ -85,7 +71,6 @@ public final class IamStore {
 
   /// Records the end of a console session, and deletes the records that no longer matter.
   public void signOut(String accessKey, long expiry, long nowSeconds) {
-    version.require(Feature.ACCESS_CONTROL);
     signOuts(SignOuts.PREFIX + accessKey).update(SignOuts.NONE, all -> all.plus(expiry));
     view.allSignOuts()
         .forEach((key, cached) -> {

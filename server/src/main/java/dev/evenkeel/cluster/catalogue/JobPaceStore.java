@@ -6,8 +6,7 @@ import dev.evenkeel.platform.task.JobPace;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Stores the pace of the cluster's jobs in the system item `job-pace`, from cluster version 5 on.
-/// Thread-safe.
+/// Stores the pace of the cluster's jobs in the system item `job-pace`. Thread-safe.
 public final class JobPaceStore {
   private static final String KEY = "job-pace";
   private static final SystemRecord.Codec<Setting> CODEC =

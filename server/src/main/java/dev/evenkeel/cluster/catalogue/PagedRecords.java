@@ -12,7 +12,6 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
-import dev.evenkeel.data.model.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// A page is written before the item that refers to it, and holds only elements that were already
 /// stored. One conditional write of the item therefore still changes the whole value, concurrent
 /// writers agree on each page, and a crash at worst leaves unused pages for [UnusedPages]. An item
-/// of an earlier cluster version gets its pages with its first write after finalization.
+/// of cluster version 2 gets its pages with its next write.
 final class PagedRecords<T> {
   static final int PAGE_ELEMENTS = 16;
 
@@ -56,7 +55,6 @@ final class PagedRecords<T> {
 
   private final SystemTable items;
   private final PagedCodec<T> codec;
-  private final ClusterVersion version;
 
   /// The decoded elements of the pages read so far, by record key and chain ID.
   private final Map<String, Map<Long, List<?>>> cache = new ConcurrentHashMap<>();
@@ -64,7 +62,6 @@ final class PagedRecords<T> {
   PagedRecords(SystemTable items, PagedCodec<T> codec) {
     this.items = items;
     this.codec = codec;
-    this.version = new ClusterVersion(items);
   }
 
   /// Returns the record, or null if it does not exist.
@@ -169,7 +166,7 @@ final class PagedRecords<T> {
   private @Nullable Chain extend(@Nullable Chain chain, PagedCodec.Prefix<?> prefix) {
     int pages = prefix.elements().size() / PAGE_ELEMENTS;
     int from = chain == null ? 0 : chain.pages;
-    if (pages <= from || !version.allowsNow(Feature.UNBOUNDED_RECORDS)) {
+    if (pages <= from) {
       return chain;
     }
     long id =

@@ -55,14 +55,14 @@ final class PartitioningItem {
   }
 
   /// Returns an upper bound of the bytes that a table's splits take in its item.
-  static long bytes(Table table, boolean isPaged) {
+  static long bytes(Table table) {
     long bytes = 0;
     for (Partitioning each : table.partitionings()) {
-      int paged = isPaged ? prefix(each).elements().size() : 0;
+      int paged = prefix(each).elements().size();
       for (Split split : each.splits().subList(paged, each.splits().size())) {
         bytes += SPLIT_BYTES + split.at().length();
       }
-      bytes += isPaged ? (long) RETAINED_BYTES * each.retained().size() : 0;
+      bytes += (long) RETAINED_BYTES * each.retained().size();
     }
     return bytes;
   }

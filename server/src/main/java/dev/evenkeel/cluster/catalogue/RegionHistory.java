@@ -60,7 +60,7 @@ public final class RegionHistory {
     }
   }
 
-  /// @param abandoned unused; releases up to 0.5.0 need it
+  /// @param abandoned unused; release 0.6.0 cannot read the item without it
   private record State(List<Run> runs, List<Long> abandoned) {
     static final State NONE = new State(List.of(), List.of());
 
@@ -107,8 +107,7 @@ public final class RegionHistory {
     return timeline.update(first, change);
   }
 
-  /// Returns the ID of this process's run, once it is among the [#runs]. This method and those
-  /// below need `Feature.REGION_HISTORY`.
+  /// Returns the ID of this process's run, once it is among the [#runs].
   public long recordedRun() {
     if (!record.cached().runs.contains(own)) {
       latest();

@@ -13,7 +13,6 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bool;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.ProvisionedUnits;
 import dev.evenkeel.data.model.ScalableTarget;
 import dev.evenkeel.data.model.ScalableTarget.Suspended;
@@ -41,12 +40,10 @@ public final class ScalingStore {
       new Codec<>(ScalingStore::encode, ScalingStore::decode);
 
   private final SystemTable items;
-  private final ClusterVersion version;
   private final PrefixCache<Scaling> cache;
 
   public ScalingStore(SystemTable items) {
     this.items = items;
-    this.version = new ClusterVersion(items);
     this.cache = new PrefixCache<>(items, List.of(PREFIX), CODEC::decode, _ -> {});
   }
 
@@ -75,12 +72,9 @@ public final class ScalingStore {
     return record(meter).update(Scaling.NONE, change);
   }
 
-  /// Marks the target's bounds as applied if the capacity is within them. Until the cluster version
-  /// allows the mark, the bounds apply continuously.
+  /// Marks the target's bounds as applied if the capacity is within them.
   public void confirmBounds(ProvisionedUnits units, long capacity) {
-    if (version.allowsNow(Feature.APPLIED_BOUNDS)) {
-      change(units, scaling -> scaling.atCapacity(capacity));
-    }
+    change(units, scaling -> scaling.atCapacity(capacity));
   }
 
   /// Removes the settings of a meter whose table or index was deleted.

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Stores each [BackupSchedule] in the system item `backup-schedule/<name>`, from cluster version 5
-/// on. All methods block.
+/// Stores each [BackupSchedule] in the system item `backup-schedule/<name>`. All methods block.
 public final class ScheduleStore {
   public static final String PREFIX = "backup-schedule/";
 

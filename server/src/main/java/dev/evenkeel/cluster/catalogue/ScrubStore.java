@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Scrub's state in the system table. The items exist from cluster version 3 on, and every process
-/// caches them. Times are epoch milliseconds on the region clock, or 0 for never. Thread-safe.
+/// Scrub's state in the system table. Every process caches the items. Times are epoch milliseconds
+/// on the region clock, or 0 for never. Thread-safe.
 public final class ScrubStore {
   /// The meter of the bytes that scrub has read.
   public static final String METER = "scrub";

@@ -2,7 +2,6 @@ package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,14 +20,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The system item `dropped/<n>` holds the IDs from n × 4,096 up to the next such multiple. Its
 /// `numbers` attribute is a string of IDs and inclusive ranges, such as `2-7 9`. Before cluster
-/// version 3, the item `dropped` holds all IDs; the first drop after finalization empties it.
+/// version 3, the item `dropped` holds all IDs; the next drop empties it.
 public final class Tombstones {
   private static final String KEY = "dropped";
   private static final int BLOCK_IDS = 4_096;
   private static final Codec<Ranges> CODEC = Codec.text("numbers", Ranges::parse);
 
   private final SystemTable items;
-  private final ClusterVersion version;
   private final SystemRecord<Ranges> record;
 
   /// Disjoint, non-adjacent ID ranges. Compared by identity, so every addition is written.
@@ -95,7 +93,6 @@ public final class Tombstones {
   public Tombstones(SystemTable items) {
     this.items = items;
     this.record = new SystemRecord<>(items, KEY, CODEC);
-    this.version = new ClusterVersion(items);
   }
 
   /// Creates the item if the region has none. Must run before the node serves table requests. No
@@ -113,10 +110,6 @@ public final class Tombstones {
   }
 
   public void add(List<Long> numbers) {
-    if (!version.allowsNow(Feature.UNBOUNDED_RECORDS)) {
-      record.update(Ranges.NONE, ranges -> ranges.with(numbers));
-      return;
-    }
     addToBlocks(numbers);
     @Nullable Stored<Ranges> earlier = record.read();
     if (earlier != null && !earlier.value().lasts.isEmpty()) {

@@ -75,7 +75,7 @@ public record Transfer(
       List<String> header)
       implements Spec {}
 
-  /// A load into an existing table. Since cluster version 6.
+  /// A load into an existing table.
   ///
   /// @param unitsMax the most write units per second, or 0 for no limit
   public record BulkPut(Import input, Output output, long unitsMax) implements Spec {

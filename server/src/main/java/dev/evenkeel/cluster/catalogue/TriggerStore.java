@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Stores each [Trigger] in the system item `trigger/<UUID>`, from cluster version 4 on. All
-/// methods block.
+/// Stores each [Trigger] in the system item `trigger/<UUID>`. All methods block.
 public final class TriggerStore {
   public static final String PREFIX = "trigger/";
 

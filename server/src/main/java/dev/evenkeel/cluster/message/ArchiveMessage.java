@@ -3,7 +3,7 @@ package dev.evenkeel.cluster.message;
 import java.util.List;
 import java.util.SortedMap;
 
-/// Messages between the nodes that write and audit the archive. Since cluster version 3.
+/// Messages between the nodes that write and audit the archive.
 public sealed interface ArchiveMessage extends NodeMessage {
   /// Asks a leader how far it has archived its groups. The response is [Positions].
   record GetPositions(String timeline, List<Long> groups) implements ArchiveMessage {}
@@ -19,11 +19,10 @@ public sealed interface ArchiveMessage extends NodeMessage {
   record Repair(String timeline, long group, long slot, long micros) implements ArchiveMessage {}
 
   /// Asks a member whether it can still archive an entry. The response is a
-  /// [PlacementMessage.Result]. Since cluster version 4.
+  /// [PlacementMessage.Result].
   record HoldsEntry(long group, long slot) implements ArchiveMessage {}
 
-  /// Asks a node to look for an object in its archive. The response is a [ProbeResult]. Since
-  /// cluster version 6.
+  /// Asks a node to look for an object in its archive. The response is a [ProbeResult].
   ///
   /// @param archive the ID of the cluster's archive, or empty if it has none yet
   /// @param probe the ID in the object's name

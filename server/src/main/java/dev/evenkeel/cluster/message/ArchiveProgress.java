@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Notifies every process of how far a node has archived the groups that it leads. The node sends
-/// it after each upload. It is a family of its own, because routers handle it too. Since cluster
-/// version 6.
+/// it after each upload. It is a family of its own, because routers handle it too.
 ///
 /// @param intervalMillis the node's time between two uploads
 /// @param micros a time in µs since the epoch

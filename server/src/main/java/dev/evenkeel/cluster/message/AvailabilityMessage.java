@@ -8,8 +8,7 @@ import dev.evenkeel.data.monitoring.TestDelivery;
 import java.time.Duration;
 import java.util.List;
 
-/// Requests to and between the monitors, which measure availability and raise alarms. Since cluster
-/// version 3.
+/// Requests to and between the monitors, which measure availability and raise alarms.
 public sealed interface AvailabilityMessage extends NodeMessage {
   /// The response to a request that has no result.
   Received RECEIVED = new Received(List.of());
@@ -45,7 +44,7 @@ public sealed interface AvailabilityMessage extends NodeMessage {
   /// [Received].
   record AvoidLeadership(Duration duration) implements AvailabilityMessage {}
 
-  /// Sets the receiver's log level. Since cluster version 4.
+  /// Sets the receiver's log level.
   ///
   /// @param level a level's label; any other text leaves the level unchanged
   record SetLogLevel(String level) implements AvailabilityMessage {}
@@ -53,7 +52,7 @@ public sealed interface AvailabilityMessage extends NodeMessage {
   /// The response to [SetLogLevel].
   record CurrentLogLevel(int node, String level) implements AvailabilityMessage {}
 
-  /// Makes the node send a test page to its alarm receivers. Since cluster version 4.
+  /// Makes the node send a test page to its alarm receivers.
   record SendTestAlarm() implements AvailabilityMessage {}
 
   /// The response to [SendTestAlarm].

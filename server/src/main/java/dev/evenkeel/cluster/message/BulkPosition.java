@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A partition's progress in its table's latest bulk put. It is stored as an item, in the same log
-/// entry as the writes, and the children of a split inherit it. Since cluster version 6.
+/// entry as the writes, and the children of a split inherit it.
 ///
 /// @param serial higher than that of every earlier bulk put into the table
 /// @param job the ID of the bulk put

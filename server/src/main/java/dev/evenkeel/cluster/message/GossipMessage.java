@@ -6,7 +6,7 @@ public sealed interface GossipMessage extends NodeMessage {
   record Nodes(Roster roster) implements GossipMessage {}
 
   /// The sender's access keys, in the `KeyRing` format. A receiver with newer keys sends its own
-  /// back. Since cluster version 3, it can also be a request, whose response holds the keys.
+  /// back. It can also be a request, whose response holds the keys.
   record Keys(String ring) implements GossipMessage {
     /// Omits the secrets.
     @Override

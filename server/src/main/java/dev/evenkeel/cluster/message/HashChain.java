@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// @param origin the slot after which the hashed entries begin; its complement for a chain of
 ///   checksums, so that chains of different kinds are never compared
 public record HashChain(long origin, long hash) {
-  public static HashChain ofDigestsAfter(long slot) {
-    return new HashChain(slot, 0);
-  }
 
   public static HashChain ofChecksumsAfter(long slot) {
     return new HashChain(~slot, 0);

@@ -37,10 +37,6 @@ public record IndexBatch(
     return new IndexBatch(base, from, to, List.of(), Size.NONE);
   }
 
-  public IndexBatch startingAt(IndexPosition start) {
-    return new IndexBatch(base, start, to, changes, size, children);
-  }
-
   /// Returns a copy that is marked as the base partition's last batch.
   public IndexBatch last(IndexPosition end, List<Long> successors) {
     return new IndexBatch(base, from, end, changes, size, successors);

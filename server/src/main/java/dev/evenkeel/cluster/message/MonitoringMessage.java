@@ -13,13 +13,13 @@ public sealed interface MonitoringMessage extends NodeMessage {
   /// The response to [GetHotKeys].
   record HotKeys(List<KeyUsage> keys) implements MonitoringMessage {}
 
-  /// Requests an [InventoryReport]. Since cluster version 3.
+  /// Requests an [InventoryReport].
   record GetInventory() implements MonitoringMessage {}
 
   /// The response to [GetInventory].
   record InventoryReport(Inventory inventory) implements MonitoringMessage {}
 
-  /// Requests a [VerdictReport]. Since cluster version 3.
+  /// Requests a [VerdictReport].
   ///
   /// @param isFresh whether the verdict must be computed after the request arrives
   /// @param hopsLeft how many more times the request may be forwarded towards the system leader

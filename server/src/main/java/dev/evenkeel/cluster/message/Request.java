@@ -52,7 +52,7 @@ public sealed interface Request {
   }
 
   /// Puts distinct items of a bulk put in order, and skips those below the [BulkPosition]. A late
-  /// or repeated request therefore writes nothing twice. Since cluster version 6.
+  /// or repeated request therefore writes nothing twice.
   ///
   /// The position passes every record before the last one written. The sender must therefore
   /// include all earlier records of the partition that are neither written nor reported as failed.
@@ -67,7 +67,7 @@ public sealed interface Request {
 
   /// Makes the partition reject all further writes of a bulk put. The response is `Applied`, or a
   /// failed condition that carries the [BulkPosition] if it already does. So the serial 0 only
-  /// reads the position. Since cluster version 6.
+  /// reads the position.
   record EndBulkPut(long group, long serial, String job) implements Change {}
 
   /// Sets the schema that applies to subsequent changes. Has no effect unless its generation is
@@ -79,8 +79,7 @@ public sealed interface Request {
   record Retire(long group) implements Change {}
 
   /// Closes a stream's open shard and starts its child. The response is `Applied` if the shard is
-  /// closed, and `ConditionFailed` if the stream is not enabled or was just changed. Since cluster
-  /// version 6.
+  /// closed, and `ConditionFailed` if the stream is not enabled or was just changed.
   ///
   /// @param millis the time in the ID of the shard to close, so that a repeat closes no other
   record CloseShard(long group, String label, long millis) implements Change {}
@@ -137,7 +136,7 @@ public sealed interface Request {
 
   /// Makes the partition's state at a commit time final, with an empty entry after that time. The
   /// response is `Transacted` with the leader's next commit time, or `Canceled` while a transaction
-  /// that may commit by then holds locks. Since cluster version 4.
+  /// that may commit by then holds locks.
   ///
   /// @param commitMicros in epoch microseconds; 0 to request the next commit time only
   record CloseTime(long group, long commitMicros) implements Change {}

@@ -5,7 +5,7 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Messages between the nodes that verify and repair a partition. Since cluster version 3.
+/// Messages between the nodes that verify and repair a partition.
 ///
 /// A task may run for minutes, so its sender repeats [Poll] until the response is not [Pending]. A
 /// task that is no longer polled is abandoned. A failed task responds with

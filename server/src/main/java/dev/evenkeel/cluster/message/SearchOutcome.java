@@ -23,7 +23,7 @@ public sealed interface SearchOutcome extends Outcome
   /// @param bytes the stored size of the attributes to return
   record Deferred(double similarity, Bytes key, int bytes) {}
 
-  /// A result that is too large to send whole. Since cluster version 5.
+  /// A result that is too large to send whole.
   record Partial(Found found, List<Deferred> deferred) implements SearchOutcome {}
 
   /// @param matches nearest first

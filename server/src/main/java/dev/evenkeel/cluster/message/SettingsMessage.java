@@ -2,7 +2,7 @@ package dev.evenkeel.cluster.message;
 
 import java.util.List;
 
-/// Collects the settings that must be equal in all processes. Since cluster version 6.
+/// Collects the settings that must be equal in all processes.
 public sealed interface SettingsMessage extends NodeMessage {
   /// Requests the [Values] of the receiver's process.
   ///

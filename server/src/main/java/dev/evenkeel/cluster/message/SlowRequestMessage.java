@@ -2,7 +2,7 @@ package dev.evenkeel.cluster.message;
 
 import java.util.List;
 
-/// Collects the slow and failed requests of all processes. Since cluster version 4.
+/// Collects the slow and failed requests of all processes.
 public sealed interface SlowRequestMessage extends NodeMessage {
   /// Requests a [Found].
   ///

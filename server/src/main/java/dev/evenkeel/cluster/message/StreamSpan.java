@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param end null while the stream is enabled
 /// @param shards the starts of the shards that divide the span, oldest first. Shards whose records
-///   have been trimmed may be missing, and so is a first shard from before
-///   `Feature.SHARD_ROLLOVER`.
+///   have been trimmed may be missing, and so is a first shard from before cluster version 6.
 public record StreamSpan(
     StreamSettings settings, Bound start, @Nullable Bound end, List<ShardStart> shards) {
   /// The entry after which a shard begins. Its predecessor ends there.

@@ -23,16 +23,6 @@ public final class TransactionCodec {
 
   /// Returns a digest of just the writes. Transactions with equal digests request the same changes.
   public static Bytes digest(List<TransactionAction> actions) {
-    return digest(actions, REPEATED_BYTES_MAX);
-  }
-
-  /// Returns the digest that release 0.4.0 stored. It differs only if expressions repeat large
-  /// values, and can then take seconds.
-  public static Bytes expandedDigest(List<TransactionAction> actions) {
-    return digest(actions, Integer.MAX_VALUE);
-  }
-
-  private static Bytes digest(List<TransactionAction> actions, long repeatedBytesMax) {
     MessageDigest digest;
     try {
       digest = MessageDigest.getInstance("SHA-256");
@@ -41,7 +31,7 @@ public final class TransactionCodec {
     }
     WireWriter out =
         new WireWriter(BYTES_TYPICAL * actions.size())
-            .repeating(repeatedBytesMax)
+            .repeating(REPEATED_BYTES_MAX)
             .streamingTo(digest);
     out.list(actions, action -> RequestCodec.write(action.write(), out));
     return new Bytes(digest.digest(out.finish()));

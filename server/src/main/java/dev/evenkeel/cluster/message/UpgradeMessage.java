@@ -2,7 +2,7 @@ package dev.evenkeel.cluster.message;
 
 import java.util.List;
 
-/// Queries about the versions that the cluster's processes support. Since cluster version 3.
+/// Queries about the versions that the cluster's processes support.
 public sealed interface UpgradeMessage extends NodeMessage {
   /// Requests [Versions]. The receiver first reads the cluster version and prepares for a
   /// finalization that is in progress.

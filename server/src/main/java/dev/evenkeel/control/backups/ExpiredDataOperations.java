@@ -1,9 +1,7 @@
 package dev.evenkeel.control.backups;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// The admin operations on backups and history that have expired and await their deletion.
 ///
 /// @param marks null if this process has no archive
-public record ExpiredDataOperations(@Nullable DeletionMarks marks, ClusterVersion version) {
+public record ExpiredDataOperations(@Nullable DeletionMarks marks) {
   private static final int CODE_BYTES = 4;
 
   private static final Structure.Builder DESCRIBE = Structure.of("DescribeExpiredDataInput");
@@ -54,7 +52,6 @@ public record ExpiredDataOperations(@Nullable DeletionMarks marks, ClusterVersio
     if (marks == null) {
       throw ApiException.validation("This process has no archive: start it with --archive");
     }
-    version.require(Feature.DELETION_MARKS);
     return marks;
   }
 

@@ -1,13 +1,11 @@
 package dev.evenkeel.control.backups;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
@@ -53,7 +51,6 @@ public record RestoreFromSource(
     TableService tableService,
     SystemTable system,
     BackupStore backups,
-    ClusterVersion version,
     Clock time)
     implements AdminOperation {
   private static final String LATEST = "latest";
@@ -96,7 +93,6 @@ public record RestoreFromSource(
 
   @Override
   public Response run(Members request) {
-    version.require(Feature.RESTORE_SOURCES);
     if (archives == null) {
       throw ApiException.validation(
           "A multi-node cluster needs an --archive of its own to restore tables");
@@ -110,9 +106,6 @@ public record RestoreFromSource(
     }
     tables.values().forEach(this::checkTarget);
     String own = archives.ownTimelineIn(request.need(SOURCE));
-    if (!own.isEmpty()) {
-      version.require(Feature.DELETION_MARKS);
-    }
     try {
       String wanted = request.get(REGION, "");
       ArchivedRegions.Found timeline =

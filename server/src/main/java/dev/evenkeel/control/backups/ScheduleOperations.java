@@ -1,13 +1,11 @@
 package dev.evenkeel.control.backups;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
 import dev.evenkeel.data.model.Durations;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
@@ -28,8 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The admin operations on backup schedules.
-public record ScheduleOperations(
-    ScheduleRunner runner, Catalogue catalogue, ClusterVersion version, Clock time) {
+public record ScheduleOperations(ScheduleRunner runner, Catalogue catalogue, Clock time) {
   private static final int SCHEDULES_MAX = 100;
   private static final int TABLES_MAX = 100;
   private static final int RUNS_SHOWN = 3;
@@ -75,7 +72,6 @@ public record ScheduleOperations(
         name,
         input,
         request -> {
-          version.require(Feature.BACKUP_SCHEDULES);
           List<BackupSchedule> changed = runner.change(() -> change.apply(request));
           JsonOut out = describe(changed);
           return changed.isEmpty() ? out : effects(changed.getFirst(), out);

@@ -16,7 +16,6 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.Expiry;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.ProvisionedUnits;
@@ -383,7 +382,7 @@ public final class RegionRestorer {
     }
     // This cluster must not send to the original's data stream until an operator asks for it.
     @Nullable KinesisDestination destination = source.streams().destination();
-    if (destination != null && Feature.KINESIS_DESTINATIONS.isIn(catalogue.version().current())) {
+    if (destination != null) {
       next =
           next.withDestination(
               destination.with(

@@ -11,7 +11,6 @@ import dev.evenkeel.cluster.catalogue.ScheduleStore;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
@@ -119,9 +118,7 @@ final class RestoredResources {
   /// A backup that the operator has kept in the source must not expire here.
   private void inherit(Backup backup, SystemTableSnapshot source) {
     @Nullable Mark mark = new DeletionMarks(source).find(DeletionMarks.id(backup));
-    if (mark != null
-        && mark.isKept()
-        && Feature.DELETION_MARKS.isIn(catalogue.version().current())) {
+    if (mark != null && mark.isKept()) {
       var _ = marks.replace(mark.id(), null, mark);
     }
     backups.add(backup.inherited());

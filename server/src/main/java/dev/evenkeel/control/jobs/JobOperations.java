@@ -2,14 +2,12 @@ package dev.evenkeel.control.jobs;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.Job;
 import dev.evenkeel.cluster.catalogue.JobPaceStore;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.admin.Fleet;
@@ -55,7 +53,6 @@ public final class JobOperations {
   private final JobPaceStore paces;
   private final BackupStore backups;
   private final TableStatistics sizes;
-  private final ClusterVersion version;
   private final Rates rates = new Rates();
 
   public JobOperations(
@@ -63,14 +60,12 @@ public final class JobOperations {
       NodeProgress nodes,
       JobPaceStore paces,
       BackupStore backups,
-      TableStatistics sizes,
-      ClusterVersion version) {
+      TableStatistics sizes) {
     this.fleet = fleet;
     this.nodes = nodes;
     this.paces = paces;
     this.backups = backups;
     this.sizes = sizes;
-    this.version = version;
   }
 
   public List<JsonOperation> all() {
@@ -80,7 +75,6 @@ public final class JobOperations {
   }
 
   private JsonOut setPace(Members request) {
-    version.require(Feature.JOB_CONTROL);
     JobPaceStore.Setting setting =
         paces.set(
             JobPace.of(request.need(PACE)),

@@ -1,7 +1,6 @@
 package dev.evenkeel.control.monitor;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.availability.AvailabilityReport;
 import dev.evenkeel.control.availability.History;
@@ -10,7 +9,6 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.admin.CanaryPlan;
 import dev.evenkeel.data.admin.CanaryResults;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.monitoring.Alarm;
@@ -40,7 +38,6 @@ record AvailabilityOperations(
     History history,
     HistoryKeeper keeper,
     CanaryTable canaryTable,
-    ClusterVersion version,
     Supplier<BudgetRules> rules) {
   /// The availability that global tables are designed for.
   private static final double GLOBAL_TARGET = 0.99999;
@@ -94,9 +91,7 @@ record AvailabilityOperations(
   }
 
   private String historyState() {
-    return keeper.isEnabled()
-        ? "on"
-        : history.retention().get().isZero() ? "off" : "awaiting-finalization";
+    return keeper.isEnabled() ? "on" : "off";
   }
 
   private SortedMap<Long, WindowRecord> records(
@@ -126,10 +121,7 @@ record AvailabilityOperations(
             .toList();
     @Nullable Table table = canaryTable.find();
     if (table == null) {
-      String problem =
-          version.allows(Feature.AVAILABILITY)
-              ? "the canary table is created when the first canary reports"
-              : "canaries wait for 'evenkeel upgrade finalize'";
+      String problem = "the canary table is created when the first canary reports";
       return new CanaryPlan(endpoints, problem, null, null, null);
     }
 

@@ -1,12 +1,10 @@
 package dev.evenkeel.control.monitor;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.availability.History;
 import dev.evenkeel.control.availability.LiveReports;
 import dev.evenkeel.control.availability.WindowRecord;
 import dev.evenkeel.control.membership.RegionView;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.monitoring.WindowSegment;
@@ -32,7 +30,6 @@ final class HistoryKeeper {
   private static final int PARTITIONS = 3;
 
   private final RegionView region;
-  private final ClusterVersion version;
   private final History history;
   private final LiveReports live;
   private final boolean isMultiProcess;
@@ -43,14 +40,8 @@ final class HistoryKeeper {
   /// @param window the current window when the records were read
   private record Loaded(long window, SortedMap<Long, WindowRecord> records) {}
 
-  HistoryKeeper(
-      RegionView region,
-      ClusterVersion version,
-      History history,
-      LiveReports live,
-      boolean isMultiProcess) {
+  HistoryKeeper(RegionView region, History history, LiveReports live, boolean isMultiProcess) {
     this.region = region;
-    this.version = version;
     this.history = history;
     this.live = live;
     this.isMultiProcess = isMultiProcess;
@@ -69,7 +60,7 @@ final class HistoryKeeper {
 
   /// Whether the history is stored, now or as soon as there is something to store.
   boolean isEnabled() {
-    return history.retention().get().isPositive() && version.allows(Feature.AVAILABILITY);
+    return history.retention().get().isPositive();
   }
 
   /// Stores the segments that are due. Blocks.

@@ -24,7 +24,6 @@ import dev.evenkeel.control.slow.DescribeSlowRequests;
 import dev.evenkeel.control.slow.RequestRecorder;
 import dev.evenkeel.control.slow.SlowRequestCollector;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.monitoring.ActivityCounters;
@@ -108,7 +107,7 @@ public final class Monitoring implements AutoCloseable {
             setup.environment.tasks(),
             setup.telemetry.bugs(),
             () -> setup.retention.period(setup.options.get().retention()));
-    this.keeper = new HistoryKeeper(region, setup.version, history, live, setup.isMultiProcess);
+    this.keeper = new HistoryKeeper(region, history, live, setup.isMultiProcess);
     this.book = new AlarmBook(setup.items, setup.retention.counts().resolvedAlarms());
     this.metrics = new TableMetrics(setup.options.get().tableLabelsMax());
     this.canaryTable = new CanaryTable(tables, region.zones(), setup.replicas);
@@ -189,15 +188,13 @@ public final class Monitoring implements AutoCloseable {
   }
 
   private void storeAlarms() {
-    if (monitor.isMonitor() && setup.version.allows(Feature.AVAILABILITY)) {
+    if (monitor.isMonitor()) {
       book.store();
     }
   }
 
   private void maintainCanaryTable() {
-    if (monitor.isEvaluating()
-        && !live.canaries().isEmpty()
-        && setup.version.allows(Feature.AVAILABILITY)) {
+    if (monitor.isEvaluating() && !live.canaries().isEmpty()) {
       canaryTable.maintain();
     }
   }
@@ -253,13 +250,7 @@ public final class Monitoring implements AutoCloseable {
     List<AdminOperation> all = new ArrayList<>(new AlarmOperations(monitors, time).all());
     all.addAll(
         new AvailabilityOperations(
-                region,
-                monitors,
-                history,
-                keeper,
-                canaryTable,
-                setup.version,
-                () -> setup.options.get().rules())
+                region, monitors, history, keeper, canaryTable, () -> setup.options.get().rules())
             .all());
     all.addAll(new LogLevelOperations(region, monitors).all());
     all.add(new TestAlarms(region, monitors).operation());

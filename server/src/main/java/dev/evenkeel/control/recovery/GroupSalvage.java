@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.engine.paxos.Ballot;
@@ -196,7 +195,7 @@ final class GroupSalvage {
   ///   reached it is split where it is.
   SalvagedGroup finish(@Nullable Split split) throws IOException {
     ReplicaState state = replay.state();
-    OfflinePartition offline = new OfflinePartition(work.store(), state, Feature.OLDEST);
+    OfflinePartition offline = new OfflinePartition(work.store(), state);
     boolean isComplete =
         state.isSplit()
             || (split == null && hasQuorum && state.appliedSlot() >= survivors.horizon(group));

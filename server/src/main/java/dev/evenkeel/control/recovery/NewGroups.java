@@ -23,14 +23,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param cluster the ID of the recovered cluster
 /// @param micros the commit time of the first change in an empty partition
-/// @param version the cluster version
 record NewGroups(
-    Workspace work,
-    Reports reports,
-    ClusterId cluster,
-    Settlement settlement,
-    long micros,
-    int version) {
+    Workspace work, Reports reports, ClusterId cluster, Settlement settlement, long micros) {
   /// Each recovery continues all logs at the next multiple of this. Stream readers and backups may
   /// hold positions that the lost nodes had reached, so those must not get another meaning.
   private static final long SLOTS_PER_HISTORY = 1L << 44;
@@ -46,7 +40,7 @@ record NewGroups(
         work.discard(group);
         continue;
       }
-      OfflinePartition partition = new OfflinePartition(work.store(), group.state(), version);
+      OfflinePartition partition = new OfflinePartition(work.store(), group.state());
       partition.skipTo(cluster.recoveries() * SLOTS_PER_HISTORY);
       @Nullable Table owner = table.table();
       if (owner != null) {

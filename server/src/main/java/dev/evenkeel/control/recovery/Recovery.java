@@ -195,12 +195,7 @@ public record Recovery(
     beginHistory(system, cluster);
     NewGroups groups =
         new NewGroups(
-            work,
-            reports,
-            cluster,
-            settlement,
-            ofSystem.groups.getFirst().state().newestCommit(),
-            new ClusterVersion(system).refresh().current());
+            work, reports, cluster, settlement, ofSystem.groups.getFirst().state().newestCommit());
     for (TableSalvage.Salvaged table : all) {
       groups.form(table);
     }
@@ -256,9 +251,9 @@ public record Recovery(
   private void finalizeUpgrade(SystemTable system, List<String> notes) {
     ClusterVersion version = new ClusterVersion(system);
     ClusterVersion.State state = version.refresh();
-    int required = Feature.QUORUM_RECOVERY.version();
+    int required = Feature.OLDEST;
     if (state.current() < required) {
-      version.raise(state.withTarget(required).completed(environment.clock().wallMillis()));
+      version.raise(ClusterVersion.State.at(required));
       notes.add(
           "The cluster version rises to " + required + ", so earlier releases can no longer join.");
     }

@@ -68,8 +68,9 @@ public record SettingOperations(
   private SettingList.Change set(String name, String value) {
     local.validate(name, value, zones.zones().values());
     // A process of release 0.6.0 would keep its own receivers, and would show the whole URLs.
-    version.require(
-        SettingStore.holdsUrls(name) ? Feature.STORED_RECEIVERS : Feature.CLUSTER_SETTINGS);
+    if (SettingStore.holdsUrls(name)) {
+      version.require(Feature.STORED_RECEIVERS);
+    }
     return change(name, store.put(name, value), value);
   }
 

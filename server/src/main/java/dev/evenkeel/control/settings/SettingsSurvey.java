@@ -7,7 +7,6 @@ import dev.evenkeel.cluster.message.SettingsMessage.Value;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.admin.SettingList;
 import dev.evenkeel.data.admin.StatusReport;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Environment;
@@ -131,8 +130,7 @@ public final class SettingsSurvey implements MessageHandler<SettingsMessage> {
     LocalNodes nodes = region.localNodes();
     List<Long> peers =
         nodes.messenger().connected().stream()
-            .filter(peer ->
-                nodes.size() == 1 && nodes.messenger().supports(peer, Feature.CLUSTER_SETTINGS))
+            .filter(_ -> nodes.size() == 1)
             .filter(peer -> isRouter(peer) || nodes.first().isReachable(peer))
             .sorted()
             .toList();

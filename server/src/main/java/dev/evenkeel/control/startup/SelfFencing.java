@@ -57,7 +57,9 @@ final class SelfFencing {
     lock.lock();
     try {
       logOnce(rejection.message(), now);
-      if (rejection.isOldCopy() || (concernsThisNode(rejection) && isIsolated(now))) {
+      if (rejection.isOldCopy()
+          || rejection.isBesideOldVersion()
+          || (concernsThisNode(rejection) && isIsolated(now))) {
         stop.accept(rejection.message());
       }
     } finally {
@@ -67,7 +69,8 @@ final class SelfFencing {
 
   private boolean concernsThisNode(HandshakeRejection rejection) {
     return switch (rejection.reason()) {
-      case OTHER_REGION, UNKNOWN_VERSION -> rejection.byPeer() && !isEstablished.getAsBoolean();
+      case OTHER_REGION, UNKNOWN_VERSION, OLD_VERSION ->
+          rejection.byPeer() && !isEstablished.getAsBoolean();
       // The affiliation reports this to the node that was replaced.
       case REPLACED -> false;
       // The fault lies with the peer that this node rejects.

@@ -1,9 +1,7 @@
 package dev.evenkeel.control.status;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.admin.Archives;
 import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.archive.ArchiveRecords;
@@ -15,10 +13,7 @@ import org.rocksdb.Status;
 ///
 /// @param guard null if this process has no archive
 public record ArchiveAdmin(
-    @Nullable ArchiveGuard guard,
-    ArchiveRecords records,
-    ClusterVersion version,
-    DisasterStatus disaster)
+    @Nullable ArchiveGuard guard, ArchiveRecords records, DisasterStatus disaster)
     implements Archives {
   private ArchiveGuard requireArchive() {
     if (guard == null) {
@@ -29,7 +24,6 @@ public record ArchiveAdmin(
 
   private ArchiveRecords require() {
     requireArchive();
-    version.require(Feature.ARCHIVE_JOURNAL);
     return records;
   }
 

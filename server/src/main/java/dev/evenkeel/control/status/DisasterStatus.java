@@ -1,11 +1,9 @@
 package dev.evenkeel.control.status;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.Durations;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.archive.ArchiveOptions;
@@ -23,7 +21,6 @@ public record DisasterStatus(
     RecoveryPoint point,
     BackupAges backups,
     Zones zones,
-    ClusterVersion version,
     @Nullable ArchiveOptions options) {
 
   private enum Extent {
@@ -33,9 +30,7 @@ public record DisasterStatus(
     UNKNOWN,
     /// There is no archive, or only the default one. That is lost with the data directory, and does
     /// not hold the catalogue.
-    EVERYTHING,
-    /// Before cluster version 6, a node cannot verify that it writes to the cluster's archive.
-    AWAITING_FINALIZATION
+    EVERYTHING
   }
 
   private Extent extent(RecoveryPoint.Loss loss) {
@@ -45,7 +40,7 @@ public record DisasterStatus(
     if (options == null ? hasNoArchive() : !options.archivesAll()) {
       return Extent.EVERYTHING;
     }
-    return version.allows(Feature.ARCHIVE_PROGRESS) ? Extent.UNKNOWN : Extent.AWAITING_FINALIZATION;
+    return Extent.UNKNOWN;
   }
 
   /// A router may lack the setting, so only a storage node shows that the cluster has no archive.
@@ -106,7 +101,6 @@ public record DisasterStatus(
     return switch (extent(loss)) {
       case BOUNDED -> (double) loss.seconds().orElseThrow();
       case UNKNOWN, EVERYTHING -> Double.POSITIVE_INFINITY;
-      case AWAITING_FINALIZATION -> Double.NaN;
     };
   }
 }

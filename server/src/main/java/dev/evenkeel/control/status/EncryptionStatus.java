@@ -63,14 +63,8 @@ public final class EncryptionStatus {
 
   /// Writes the status into the current object.
   StatusReport.Encryption describe() {
-    @Nullable EncryptedStore archive = options.archive;
     String key = options.writingKey();
-    return new StatusReport.Encryption(
-        key,
-        options.hasEncryptedVolumes,
-        archive != null && archive.isPending()
-            ? "encryption begins after 'evenkeel upgrade finalize'"
-            : warning());
+    return new StatusReport.Encryption(key, options.hasEncryptedVolumes, warning());
   }
 
   /// No request can create such a table, but a restore, another region or an earlier release can.

@@ -1,11 +1,9 @@
 package dev.evenkeel.control.status;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.ArchiveProgress;
 import dev.evenkeel.cluster.message.MessageHandler;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
@@ -42,7 +40,6 @@ public final class RecoveryPoint implements MessageHandler<ArchiveProgress> {
   private static final int INTERVALS_MAX = 12;
 
   private final Catalogue catalogue;
-  private final ClusterVersion version;
   private final Clock time;
   private final long startedAt;
 
@@ -61,8 +58,7 @@ public final class RecoveryPoint implements MessageHandler<ArchiveProgress> {
 
   /// @param time the region clock
   /// @param interval the archive interval, until a node has reported its own
-  public RecoveryPoint(Catalogue catalogue, ClusterVersion version, Clock time, Duration interval) {
-    this.version = version;
+  public RecoveryPoint(Catalogue catalogue, Clock time, Duration interval) {
     this.catalogue = catalogue;
     this.time = time;
     this.interval = interval;
@@ -102,10 +98,6 @@ public final class RecoveryPoint implements MessageHandler<ArchiveProgress> {
       if (isStale.getAndSet(false)) {
         unknownSince = point == UNKNOWN ? unknownSince : now;
         point = earliest();
-      }
-      if (!version.allows(Feature.ARCHIVE_PROGRESS)) {
-        // No leader confirms anything before the upgrade is finalized, so nothing is overdue.
-        unknownSince = now;
       }
       long nanos = Math.max(0, now - (point == UNKNOWN ? unknownSince : point));
       return new Loss(

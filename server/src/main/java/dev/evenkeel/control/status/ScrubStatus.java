@@ -1,7 +1,6 @@
 package dev.evenkeel.control.status;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.Job;
 import dev.evenkeel.cluster.catalogue.JobSource;
 import dev.evenkeel.cluster.catalogue.JobStatus;
@@ -10,7 +9,6 @@ import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.admin.StatusReport;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.admin.ScrubOperations;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -27,12 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param time the region clock
 /// @param interval the length of a cycle; zero if there are no scheduled cycles
 public record ScrubStatus(
-    ScrubStore store,
-    Catalogue catalogue,
-    ClusterVersion version,
-    Zones zones,
-    Clock time,
-    Supplier<Duration> interval)
+    ScrubStore store, Catalogue catalogue, Zones zones, Clock time, Supplier<Duration> interval)
     implements JobSource {
   private long verifiedMillis() {
     return store.oldestVerifiedMillis(zones.zones().keySet());
@@ -83,9 +76,7 @@ public record ScrubStatus(
   StatusReport.Scrub describe() {
     ScrubRun request = store.request().cached();
     return new StatusReport.Scrub(
-        !version.allows(Feature.SCRUB)
-            ? "awaiting-finalization"
-            : interval.get().isZero() ? "off" : "on",
+        interval.get().isZero() ? "off" : "on",
         ScrubOperations.time(verifiedMillis()),
         ageSeconds(),
         ScrubOperations.time(store.verified().cached().partitionsMillis()),

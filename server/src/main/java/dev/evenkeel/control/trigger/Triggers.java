@@ -1,11 +1,9 @@
 package dev.evenkeel.control.trigger;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.catalogue.TriggerStore;
 import dev.evenkeel.control.membership.CopyGuard;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.monitoring.Symptom;
@@ -156,7 +154,6 @@ public final class Triggers implements AutoCloseable {
   ///
   /// @param streamArn the stream of the restored table
   public void restore(Trigger source, String streamArn) {
-    new ClusterVersion(context.system()).require(Feature.TRIGGERS);
     prepare();
     // The table may have been restored before, with checkpoints for another stream.
     Trigger trigger = Objects.requireNonNullElse(store.find(source.uuid()), source);

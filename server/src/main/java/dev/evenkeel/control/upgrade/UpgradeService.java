@@ -76,9 +76,7 @@ public final class UpgradeService implements Upgrades, MessageHandler<UpgradeMes
     if (survey.required() < state.target()) {
       return state;
     }
-    State raised =
-        version.raise(
-            state.completed(region.localNodes().first().environment().clock().wallMillis()));
+    State raised = version.raise(State.at(state.target()));
     LOGGER.log(System.Logger.Level.INFO, "the cluster version is now " + raised.current());
     return raised;
   }

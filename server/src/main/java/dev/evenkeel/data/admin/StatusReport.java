@@ -72,7 +72,7 @@ public record StatusReport(
 
   /// What the loss of all nodes would cost.
   ///
-  /// @param loss `bounded`, `unknown`, `everything` or `awaiting-finalization`
+  /// @param loss `bounded`, `unknown` or `everything`
   /// @param lossSeconds present if the loss is bounded
   public record Disaster(String loss, @Nullable Long lossSeconds, boolean archiveImpaired) {}
 
@@ -111,7 +111,7 @@ public record StatusReport(
   /// @param processes those that do not have the most common value
   public record Difference(String setting, List<String> processes) {}
 
-  /// @param schedule `on`, `off` or `awaiting-finalization`
+  /// @param schedule `on` or `off`
   /// @param verified the time of the oldest verification, or empty if some data has none
   public record Scrub(
       String schedule,

@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// Encodes an item relative to a similar one, the *base*. Since cluster version 4.
+/// Encodes an item relative to a similar one, the *base*.
 ///
 /// ```
 /// delta = 0x02 ‖ length of the item (4) ‖ block*       each block stands for up to 128 bytes

@@ -25,7 +25,7 @@ public final class WireWriter {
   }
 
   /// Lets expressions write this many bytes of repeated values and names, before they use
-  /// references. Readers before cluster version 5 know no references.
+  /// references.
   public WireWriter repeating(long bytesMax) {
     repeatBytesLeft = bytesMax;
     return this;

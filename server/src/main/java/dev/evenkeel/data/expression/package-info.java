@@ -41,7 +41,7 @@
 /// operand    = 0x01 path | 0x02 value | 0x03 call | 0x04 reference to a value
 /// call       = function (1) ‖ the function's operands
 /// path       = count (varint) ‖ (0x01 name (text) | 0x02 index (varint) | 0x03 reference to a name)*
-/// reference  = the position (varint) among those written in full; since cluster version 5
+/// reference  = the position (varint) among those written in full
 /// update     = wording (1) ‖ count (varint) ‖ action*
 /// action     = 0x01 SET ‖ path ‖ operand   | 0x02 REMOVE ‖ path
 ///            | 0x03 ADD ‖ path ‖ operand   | 0x04 DELETE ‖ path ‖ operand

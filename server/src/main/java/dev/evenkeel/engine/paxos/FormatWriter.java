@@ -26,7 +26,7 @@ final class FormatWriter {
   static final byte STORAGE = 1;
   static final byte LOG = 2;
 
-  /// Log replicas that are followed by the identity of the absent member. Since cluster version 6.
+  /// Log replicas that are followed by the identity of the absent member.
   static final byte WAITING_STAND_IN = 3;
 
   static final byte COPYING_STAND_IN = 4;

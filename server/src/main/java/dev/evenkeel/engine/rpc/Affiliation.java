@@ -81,8 +81,10 @@ public final class Affiliation {
 
   /// Rejects peers that do not support the version from now on. Does not block; once [#save] has
   /// returned, such releases also cannot open the data directory.
-  public void require(int version) {
-    change(now -> now.requiring(version));
+  ///
+  /// @return whether the required version has risen
+  public boolean require(int version) {
+    return change(now -> now.requiring(version));
   }
 
   private boolean change(UnaryOperator<ClusterIdentity> change) {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 ///
 /// ```
 /// text = region                                        never recovered
-///      = region ‖ "r" ‖ recoveries ‖ "p" ‖ plan        needs `Feature.QUORUM_RECOVERY`
+///      = region ‖ "r" ‖ recoveries ‖ "p" ‖ plan
 /// ```
 ///
 /// @param plan the ID of the latest recovery's plan, or an empty string

@@ -8,10 +8,10 @@ import java.util.Arrays;
 /// @param id the cluster's unique ID; empty in the stages `NEW` and `UNIDENTIFIED`
 /// @param versionMin the cluster version that every peer must support
 public record ClusterIdentity(Stage stage, String id, int versionMin) {
-  public static final ClusterIdentity NEW = new ClusterIdentity(Stage.NEW, "", Feature.OLDEST);
+  public static final ClusterIdentity NEW = new ClusterIdentity(Stage.NEW, "", Feature.UNRECORDED);
 
   public static final ClusterIdentity UNIDENTIFIED =
-      new ClusterIdentity(Stage.UNIDENTIFIED, "", Feature.OLDEST);
+      new ClusterIdentity(Stage.UNIDENTIFIED, "", Feature.UNRECORDED);
 
   /// How far a process has got in joining a cluster.
   public enum Stage {

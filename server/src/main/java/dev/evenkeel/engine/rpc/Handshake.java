@@ -16,6 +16,9 @@ final class Handshake {
   /// Numbers from this value up denote seed addresses whose node is not known yet.
   static final int FIRST_SEED = NodeIdentity.NODES_MAX;
 
+  /// The first cluster version that no migration can reach.
+  private static final int ALL_IDENTIFIED = 7;
+
   private static final String FOREIGN_ADVICE = ": check --data-dir, --nodes and --join";
 
   private final Hello ours;
@@ -33,15 +36,17 @@ final class Handshake {
           ? rejection(Reason.REPLACED, belongs(theirs) + ", which 'evenkeel recover' has replaced")
           : rejection(Reason.OTHER_REGION, foreign);
     }
-    if (isTooOld(theirs)) {
-      // Releases 0.3.0 and 0.4.0 replace everything after the last colon with their own advice, so
-      // this message has no colon.
+    if (ours.cluster().versionMin() < Feature.OLDEST && needsOlderVersion(theirs)) {
       return rejection(
-          Reason.UNKNOWN_VERSION,
-          describe(theirs)
-              + " runs a release before 0.5.0, which cannot share a cluster with the release of "
-              + describe(ours)
-              + "; upgrade one release at a time, or stop all processes and start them with the new release (see Upgrades in the manual)");
+          Reason.OLD_VERSION,
+          String.format(
+              Locale.ROOT,
+              "%s runs an earlier release below cluster version %d, so %s cannot start beside it."
+                  + " Upgrade to release 0.6.0 and run 'evenkeel upgrade finalize' first, or stop all"
+                  + " processes and start them with the new release (see Upgrades in the manual)",
+              describe(theirs),
+              Feature.OLDEST,
+              describe(ours)));
     }
     if (!sharesVersion(theirs)) {
       return rejection(
@@ -97,12 +102,11 @@ final class Handshake {
     return unidentified != null ? unidentified : whyUnidentified(ours, theirs);
   }
 
-  /// Every node of a cluster has its ID before the cluster version enables IDs. A directory without
-  /// one is therefore from another cluster, or an outdated copy.
+  /// A migration needs only a quorum, but a finalization needs every node, and each has the ID by
+  /// then. A directory without one is therefore from another cluster, or an outdated copy.
   private static @Nullable String whyUnidentified(Hello node, Hello member) {
     return node.cluster().stage() == Stage.UNIDENTIFIED
-            && !isTooOld(node)
-            && Feature.CLUSTER_IDENTITY.isIn(member.cluster().versionMin())
+            && member.cluster().versionMin() >= ALL_IDENTIFIED
         ? describe(node)
             + " has data of an earlier release without a cluster ID, but "
             + belongs(member)
@@ -117,8 +121,14 @@ final class Handshake {
         && theirs.target() == ours.node();
   }
 
-  private static boolean isTooOld(Hello hello) {
-    return hello.versionMax() < Feature.PEER_MIN;
+  /// Whether a peer of an earlier release may be serving at a version that this one would migrate
+  /// from. A migration behind its back would take away the rollback.
+  private static boolean needsOlderVersion(Hello peer) {
+    boolean hasOldData =
+        !peer.sender().isRouter()
+            && !peer.cluster().isEmpty()
+            && peer.cluster().versionMin() < Feature.OLDEST;
+    return peer.versionMax() < (hasOldData ? Feature.NEWEST : Feature.OLDEST);
   }
 
   boolean sharesVersion(Hello theirs) {

@@ -10,6 +10,11 @@ public record HandshakeRejection(Reason reason, boolean byPeer, String message) 
     return reason == Reason.STALE_START_COUNT && byPeer;
   }
 
+  /// Whether this process has found that it must not start yet.
+  public boolean isBesideOldVersion() {
+    return reason == Reason.OLD_VERSION && !byPeer;
+  }
+
   /// Rejection reasons and their codes on the wire.
   public enum Reason {
     /// The nodes belong to different regions or clusters.
@@ -25,12 +30,14 @@ public record HandshakeRejection(Reason reason, boolean byPeer, String message) 
     STALE_START_COUNT(4),
     /// Another data directory is connected under the same node number.
     NUMBER_TAKEN(5),
-    /// The nodes have no cluster version in common, or their releases are too far apart.
+    /// The nodes have no cluster version in common.
     UNKNOWN_VERSION(6),
     /// The address or the certificate belongs to a different node.
     OTHER_NODE(7),
     /// A recovery has replaced the cluster of the rejected node.
-    REPLACED(8);
+    REPLACED(8),
+    /// The peer runs an earlier release, at a cluster version that this one does not run at.
+    OLD_VERSION(9);
 
     private final int number;
 

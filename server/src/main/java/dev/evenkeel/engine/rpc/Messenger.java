@@ -67,12 +67,6 @@ public interface Messenger<M> extends AutoCloseable {
     return versionMax(node) > 0;
   }
 
-  /// Whether the node is connected, and both it and this process support the feature. Only a
-  /// feature above [Feature#PEER_MIN] needs this check.
-  default boolean supports(long node, Feature feature) {
-    return feature.isIn(Math.min(versionMax(self()), versionMax(node)));
-  }
-
   /// Returns the packet counts of the current connection to `node`.
   default PacketCounts packets(long node) {
     return PacketCounts.UNKNOWN;

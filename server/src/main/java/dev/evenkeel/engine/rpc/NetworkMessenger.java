@@ -2,6 +2,7 @@ package dev.evenkeel.engine.rpc;
 
 import static java.util.stream.Collectors.toCollection;
 
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome.Failed;
 import dev.evenkeel.engine.rpc.CallOutcome.Reason;
 import dev.evenkeel.engine.rpc.RpcMetrics.Drop;
@@ -331,6 +332,13 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     }
     if (rejection == null && expected >= Handshake.FIRST_SEED && theirs.cluster().isEmpty()) {
       emptySeeds.add(expected);
+    }
+    // A peer that has been migrated may send newer formats before this node has read the version.
+    if (rejection == null
+        && !affiliation.identity().isEmpty()
+        && theirs.cluster().versionMin() >= Feature.OLDEST
+        && affiliation.require(Feature.OLDEST)) {
+      environment.tasks().fork("save-cluster-id", this::saveAffiliation);
     }
     if (handshake.claims(theirs)) {
       if (rejection == null && affiliation.join(theirs.cluster())) {

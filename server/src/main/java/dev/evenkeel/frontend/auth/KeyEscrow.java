@@ -160,7 +160,7 @@ public final class KeyEscrow {
       return true;
     }
 
-    /// Whether the archive lists the keys from `evenkeel keys add`, which needs cluster version 6.
+    /// Whether the archive lists the keys from `evenkeel keys add`.
     public boolean hasIds() {
       return !ids.equals(KeyRing.NONE);
     }

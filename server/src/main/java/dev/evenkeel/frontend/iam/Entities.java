@@ -1,13 +1,11 @@
 package dev.evenkeel.frontend.iam;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.cluster.catalogue.IamEntity.PolicyRef;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.IamView;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.policy.BuiltInPolicy;
@@ -85,10 +83,6 @@ final class Entities {
     return store.view();
   }
 
-  ClusterVersion version() {
-    return store.version();
-  }
-
   long nowMillis() {
     return clock.wallMillis();
   }
@@ -155,15 +149,6 @@ final class Entities {
 
   /// @throws ApiException NoSuchEntity if the policy does not exist
   PolicyRef reference(String policyArn) {
-    for (BuiltInPolicy each : BuiltInPolicy.values()) {
-      if (each.isExtended() && each.arn().equals(policyArn)) {
-        version()
-            .require(
-                each == BuiltInPolicy.AWS_LAMBDA_BASIC
-                    ? Feature.LAMBDA_BASIC_POLICY
-                    : Feature.EXTENDED_POLICIES);
-      }
-    }
     return new PolicyRef(policyArn, withArn(Kind.POLICY, policyArn).existing().id());
   }
 

@@ -136,9 +136,7 @@ public final class Iam {
   /// Creates the cluster secret ahead of its first use, because a router cannot create it, and
   /// every process needs it. May block.
   public void prepareSecret() {
-    if (entities.store().isEnabled()) {
-      issuer.current();
-    }
+    issuer.current();
   }
 
   /// Stores the keys of a provider that cannot be fetched. Without `Keys`, they are fetched again.

@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.iam;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.policy.InvalidPolicyException;
 import dev.evenkeel.frontend.policy.Policy;
@@ -27,9 +26,6 @@ record PolicyText(String document, Policy policy) {
       // Before the policy is parsed, which costs more.
       Entities.checkQuota(document.length(), charsMax, "PolicySize");
       Policy policy = Policy.parse(document, type);
-      if (policy.usesExtendedKeys()) {
-        entities.version().require(Feature.EXTENDED_POLICIES);
-      }
       Optional<String> defect = entities.defect(policy);
       if (defect.isPresent()) {
         throw malformed(defect.get());

@@ -3,7 +3,6 @@ package dev.evenkeel.frontend.iam;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.auth.Issuer;
@@ -96,9 +95,6 @@ record StsOperations(
           || form.optional(parameter, Form.DESCRIPTION, "").length() > 0) {
         throw ApiException.notSupported("The parameter " + parameter);
       }
-    }
-    if (!subject.sessionTags().isEmpty()) {
-      entities.version().require(Feature.SESSION_TAGS);
     }
     IamEntity role = subject.existing();
     String policy =

@@ -19,7 +19,6 @@ import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.policy.SessionTag;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -112,12 +111,7 @@ final class WebIdentities {
     }
   }
 
-  /// Until the upgrade is finalized, AWS's claims are ignored, as on the nodes of the previous
-  /// release.
   private List<SessionTag> tags(JWTClaimsSet claims) throws ParseException {
-    if (!entities.version().allows(Feature.SESSION_TAGS)) {
-      return List.of();
-    }
     if (claims.getClaim(SOURCE_IDENTITY) != null) {
       // Policies rely on the absence of aws:SourceIdentity.
       throw ApiException.notSupported("The claim " + SOURCE_IDENTITY);

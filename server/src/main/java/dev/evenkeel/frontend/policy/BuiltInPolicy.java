@@ -38,10 +38,10 @@ public enum BuiltInPolicy {
     this.policyName = policyName;
   }
 
-  /// Returns a policy that the key file can name. No cluster version guards that file.
+  /// Returns a policy that the key file can name.
   public static Optional<BuiltInPolicy> named(String name) {
     return Stream.of(values())
-        .filter(each -> !each.isExtended() && each.policyName.equals(name))
+        .filter(each -> each.compareTo(AWS_READ_ONLY) <= 0 && each.policyName.equals(name))
         .findFirst();
   }
 
@@ -55,11 +55,6 @@ public enum BuiltInPolicy {
 
   public String arn() {
     return ARN_PREFIX + path().substring(1) + policyName;
-  }
-
-  /// Whether nodes before cluster version 4 do not have the policy.
-  public boolean isExtended() {
-    return compareTo(AWS_READ_ONLY) > 0;
   }
 
   public String document() {

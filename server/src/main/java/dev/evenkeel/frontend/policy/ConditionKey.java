@@ -83,9 +83,9 @@ public record ConditionKey(Kind kind, String suffix) {
       return compareTo(ATTRIBUTES) <= 0 || this == TAG_KEYS || this == TRANSITIVE_TAG_KEYS;
     }
 
-    /// Whether nodes before cluster version 4 reject the key.
-    boolean isExtended() {
-      return compareTo(CLAIM) > 0;
+    /// Whether a policy variable can refer to the key.
+    boolean isVariable() {
+      return !isMultivalued() && compareTo(CLAIM) <= 0;
     }
   }
 

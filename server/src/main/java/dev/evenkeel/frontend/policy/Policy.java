@@ -77,13 +77,6 @@ public final class Policy {
     return all;
   }
 
-  /// Whether a condition has a key that nodes before cluster version 4 reject.
-  public boolean usesExtendedKeys() {
-    return statements.stream()
-        .flatMap(each -> each.conditions().stream())
-        .anyMatch(each -> each.key().kind().isExtended());
-  }
-
   /// Describes the defects that remain in a stored policy.
   public List<String> warnings() {
     return statements.stream()

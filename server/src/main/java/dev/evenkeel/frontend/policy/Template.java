@@ -65,7 +65,7 @@ final class Template {
 
   private static ConditionKey key(String name) throws InvalidPolicyException {
     @Nullable ConditionKey key = ConditionKey.parse(name);
-    if (key == null || key.kind().isMultivalued() || key.kind().isExtended()) {
+    if (key == null || !key.kind().isVariable()) {
       throw new InvalidPolicyException("Unsupported policy variable: " + name);
     }
     return key;

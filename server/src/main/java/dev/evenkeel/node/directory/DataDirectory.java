@@ -191,19 +191,6 @@ public final class DataDirectory implements AutoCloseable {
     return path;
   }
 
-  /// Returns the version of the cluster whose data is in a directory, without locking it. A cluster
-  /// that has not started yet will have the newest.
-  public static int clusterVersion(Path given) throws CommandException {
-    Path path = requireValid(given);
-    try {
-      return Files.exists(path.resolve(MARKER))
-          ? Math.max(Feature.OLDEST, readFormat(path))
-          : Feature.NEWEST;
-    } catch (IOException e) {
-      throw unusable(path, e);
-    }
-  }
-
   /// Keeps servers out of a directory without changing it. The directory may have lost files.
   ///
   /// @param lifecycle takes ownership of the lock
@@ -230,6 +217,14 @@ public final class DataDirectory implements AutoCloseable {
               + " is in use by another process"
               + (isRunning ? " (" + holder + ")" : ""));
     }
+  }
+
+  /// Whether a directory has data of a cluster version that this release does not run at.
+  static boolean needsMigration(Path path) throws IOException, CommandException {
+    return !isNew(path)
+        && !hasNoData(path)
+        && !readCluster(path).isEmpty()
+        && readFormat(path) < Feature.OLDEST;
   }
 
   /// Whether no node has started in a directory yet.
@@ -275,12 +270,12 @@ public final class DataDirectory implements AutoCloseable {
         : new ClusterIdentity(
             ClusterIdentity.Stage.valueOf(text.group(2).toUpperCase(Locale.ROOT)),
             text.group(3),
-            Feature.OLDEST);
+            Feature.UNRECORDED);
   }
 
   /// Writes the marker first, so that an ID is never read with too low a version.
   void save(ClusterIdentity cluster) throws IOException {
-    int format = cluster.versionMin() == Feature.OLDEST ? FIRST_FORMAT : cluster.versionMin();
+    int format = cluster.versionMin() == Feature.UNRECORDED ? FIRST_FORMAT : cluster.versionMin();
     write(path, MARKER, FORMAT + format);
     if (cluster.stage() != ClusterIdentity.Stage.UNIDENTIFIED) {
       String stage = cluster.stage().name().toLowerCase(Locale.ROOT);

@@ -5,11 +5,13 @@ import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.BackupSettings;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.startup.ArchiveChange;
 import dev.evenkeel.control.startup.Place;
 import dev.evenkeel.control.startup.StartDecision;
 import dev.evenkeel.control.startup.StartSequence;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,10 +37,11 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
   public static void check(Settings settings) throws IOException, CommandException {
     decide(DataDirectory.inspect(settings.dataDirectory()), settings).requireStartable();
     requireSameArchive(settings);
+    requireKeepableVersion(settings);
   }
 
   /// Fails without a change if the node must not start.
-  public StartSequence begin(Consumer<String> stop) throws IOException {
+  public StartSequence begin(Consumer<String> stop) throws IOException, CommandException {
     Path path = directory.path();
     StartSequence start =
         new StartSequence(
@@ -48,7 +51,22 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
             Thread::startVirtualThread,
             stop);
     requireSameArchive(settings);
+    requireKeepableVersion(settings);
     return start;
+  }
+
+  /// A migration would end the rollback that `--keep-version` promises.
+  private static void requireKeepableVersion(Settings settings)
+      throws IOException, CommandException {
+    Path path = settings.dataDirectory();
+    if (settings.get(ServerSettings.KEEP_VERSION) && DataDirectory.needsMigration(path)) {
+      throw CommandException.failure(
+          "--keep-version cannot keep the version of "
+              + path
+              + ", because this release must migrate data from before cluster version "
+              + Feature.OLDEST
+              + "; copy the directory if you may want to go back, and start without --keep-version");
+    }
   }
 
   /// Fails if `--archive` has changed without a confirmation. Needs no lock, and changes nothing.

@@ -102,8 +102,7 @@ public record RecoveryFiles(DataDirectory directory) {
   /// Makes the next start use the files in the directory from [#begin]. Call [#hold] first.
   public void confirm(ClusterId cluster) throws IOException, CommandException {
     // An earlier release would ignore the recovery.
-    directory.save(
-        directory.affiliation(true).identity().requiring(Feature.QUORUM_RECOVERY.version()));
+    directory.save(directory.affiliation(true).identity().requiring(Feature.OLDEST));
     DirectoryTrees.delete(path(STAGED).resolve(StoreDirectory.NAME));
     DurableDirectories.sync(path(UNFINISHED).resolve(StoreDirectory.NAME));
     for (String name : NEW_FILES) {

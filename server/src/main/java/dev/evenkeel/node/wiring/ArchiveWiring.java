@@ -57,7 +57,6 @@ import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.archive.ArchiveReaders;
 import dev.evenkeel.service.archive.ArchiveRecords;
-import dev.evenkeel.service.archive.ArchiveWatch;
 import dev.evenkeel.service.archive.ArchivedRegions;
 import dev.evenkeel.service.archive.GuardedArchive;
 import dev.evenkeel.service.archive.LatestStates;
@@ -121,7 +120,8 @@ public final class ArchiveWiring {
       Supplier<ArchiveOptions> live,
       RetentionLimits retention,
       ScrubStore scrubs,
-      DeletionMarks marks)
+      DeletionMarks marks,
+      ClusterVersion version)
       throws IOException {
     this.marks = marks;
     this.scrubs = scrubs;
@@ -130,7 +130,7 @@ public final class ArchiveWiring {
     this.options = options;
     this.live = live;
     this.retention = retention;
-    this.version = setup.version();
+    this.version = version;
     this.records = setup.records();
     this.space = new SpaceMonitor(options.objects, environment.clock());
     this.guard = new ArchiveGuard(setup, space, options.isChangeConfirmed);
@@ -184,7 +184,7 @@ public final class ArchiveWiring {
   }
 
   ArchivedRegions regions() {
-    return new ArchivedRegions(objects, readers, options.stores, version);
+    return new ArchivedRegions(objects, readers, options.stores);
   }
 
   private String timeline() {
@@ -376,7 +376,7 @@ public final class ArchiveWiring {
         region.peers().time(),
         retention,
         windows::of,
-        () -> version.allowsNow(Feature.LOG_CUTS) ? latest : null,
+        latest,
         table -> version.allowsNow(Feature.WHOLE_BACKUPS) ? states.leaderMicros(table) : 0,
         this::catalogueLag);
   }
@@ -411,10 +411,7 @@ public final class ArchiveWiring {
         keys,
         marks,
         triggers::restore,
-        schedule -> {
-          version.require(Feature.BACKUP_SCHEDULES);
-          schedules.restore(schedule);
-        },
+        schedules::restore,
         this::timeline);
   }
 
@@ -442,7 +439,6 @@ public final class ArchiveWiring {
             region.catalogue(),
             autoadmin.backups(),
             transfers,
-            version,
             objects,
             records,
             readers,
@@ -469,12 +465,11 @@ public final class ArchiveWiring {
     runner.start(
         new ArchiveCleaner(context, marks, schedules::active, this::referenceMicros).task());
     startTransfers.accept(context);
-    ArchiveWatch watch = new ArchiveWatch(context);
-    runner.start(watch.task());
+    runner.start(context.recordsTask());
     ArchiveAuditor auditor = new ArchiveAuditor(context, archiver);
     runner.start(auditor.task());
     Supplier<@Nullable ArchiveReport> report =
-        () -> report(archiver, keyProblem.get(), watch.problem(), auditor.problem());
+        () -> report(archiver, keyProblem.get(), records.alarmMessage(), auditor.problem());
     status = new ArchiveStatus(region.localNodes(), report);
     return report;
   }

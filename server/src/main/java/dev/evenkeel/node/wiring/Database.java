@@ -1,7 +1,6 @@
 package dev.evenkeel.node.wiring;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.UpdateReadiness;
@@ -21,7 +20,6 @@ import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.CapacityMode;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -67,7 +65,6 @@ public final class Database implements AutoCloseable {
   private final Catalogue catalogue;
   private final LimitWarnings limits;
   private final EncryptionStatus encryption;
-  private final ClusterVersion version;
   private final Monitoring monitoring;
   private final CrashGuard crashes;
   private final SettingsSurvey settings;
@@ -134,7 +131,6 @@ public final class Database implements AutoCloseable {
       Iam iam,
       GlobalTables globalTables,
       EncryptionStatus encryption,
-      ClusterVersion version,
       CrashGuard crashes,
       SettingsSurvey settings,
       Runnable onInitialized) {
@@ -142,7 +138,6 @@ public final class Database implements AutoCloseable {
     this.settings = settings;
     this.crashes = crashes;
     this.encryption = encryption;
-    this.version = version;
     this.globalTables = globalTables;
     this.iam = iam;
     this.monitoring = monitoring;
@@ -215,10 +210,6 @@ public final class Database implements AutoCloseable {
 
   public Monitoring monitoring() {
     return monitoring;
-  }
-
-  public boolean allowsEncryption() {
-    return version.allows(Feature.ENCRYPTION);
   }
 
   public Upgrades upgrades() {

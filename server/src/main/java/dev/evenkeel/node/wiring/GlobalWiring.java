@@ -82,7 +82,7 @@ public final class GlobalWiring {
         new PeerClient(
             options.transport,
             pairing,
-            new PeerHistories(system, catalogue, state.history(), state.version()),
+            new PeerHistories(system, catalogue, state.history()),
             all.telemetry());
     this.sending =
         new SendContext(
@@ -102,7 +102,6 @@ public final class GlobalWiring {
                 time,
                 catalogue,
                 refresher,
-                state.version(),
                 router,
                 client,
                 new NewTables(service),

@@ -37,7 +37,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The encryption keys of a process or an offline command. The file `keys/encryption-key` in the
@@ -163,12 +162,7 @@ public final class NodeEncryption implements EncryptedStore.Keys {
         : Objects.requireNonNull(ArchiveWiring.open(source.location(), settings, lifecycle));
   }
 
-  /// @param isAllowed whether the cluster version allows encryption
-  public void start(
-      TaskRunner runner,
-      @Nullable EncryptedStore archive,
-      AccessKeys accessKeys,
-      BooleanSupplier isAllowed) {
+  public void start(TaskRunner runner, @Nullable EncryptedStore archive, AccessKeys accessKeys) {
     KeySource source = settings.get(EncryptionSettings.ENCRYPTION_KEYS);
     if (source instanceof KeySource.None) {
       return;
@@ -185,7 +179,7 @@ public final class NodeEncryption implements EncryptedStore.Keys {
             Duration.ofSeconds(1),
             () -> {
               @Nullable EncryptionKey active = current.active();
-              if (active != null && isAllowed.getAsBoolean()) {
+              if (active != null) {
                 record(active);
                 accessKeys.encryptMasterKey(active);
               }

@@ -3,7 +3,6 @@ package dev.evenkeel.node.wiring;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.status.ClockOperations;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundScheduler;
@@ -82,14 +81,7 @@ final class RetentionWiring {
     retention.add(streams);
     ShardRollover rollover =
         new ShardRollover(
-            nodes,
-            state.catalogue(),
-            environment.clock(),
-            () ->
-                state.version().allows(Feature.SHARD_ROLLOVER)
-                    ? shardLifetime.get()
-                    : Duration.ZERO,
-            limits.streams());
+            nodes, state.catalogue(), environment.clock(), shardLifetime, limits.streams());
     retention.add(rollover);
     runner.start(rollover.task());
     runner.start(retention.task());

@@ -14,6 +14,8 @@ import dev.evenkeel.control.autoadmin.table.CapacityDecision;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.control.memory.HeapLimits;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.node.wiring.Database.Options;
@@ -58,12 +60,12 @@ record StartupState(
     ClusterIdentity cluster = options.affiliation().identity();
     ClusterVersion version = new ClusterVersion(system);
     if (cluster.stage() == ClusterIdentity.Stage.BOOTSTRAPPING) {
-      version.raise(new ClusterVersion.State(cluster.versionMin(), cluster.versionMin()));
+      version.raise(ClusterVersion.State.at(cluster.versionMin()));
     }
     String id = RegionId.of(system, () -> cluster.hasId() ? cluster.id() : RegionId.random(random));
     options.affiliation().confirm(id);
     String region = ClusterId.parse(id).region();
-    version.refresh();
+    migrate(version, options.affiliation());
     Tombstones tombstones = new Tombstones(system);
     tombstones.initialize();
     boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
@@ -86,6 +88,21 @@ record StartupState(
         history,
         new ArchiveRecords(system, history, time, options.retention()),
         new SettingStore(system, catalogue, options.settings()::apply));
+  }
+
+  /// Raises the version of data that an older release wrote. Its formats stay readable, so nothing
+  /// is rewritten. The directory is marked first: after a crash in between, the older release
+  /// cannot open it, and the next start repeats both steps.
+  private static void migrate(ClusterVersion version, Affiliation affiliation) throws IOException {
+    int stored = version.refresh().current();
+    affiliation.require(Feature.OLDEST);
+    affiliation.save();
+    if (stored < Feature.OLDEST) {
+      version.raise(ClusterVersion.State.at(Feature.OLDEST));
+      LOGGER.log(
+          System.Logger.Level.INFO,
+          "migrated the data from cluster version " + stored + " to " + Feature.OLDEST);
+    }
   }
 
   /// Waits until the system partition exists and has a leader, then reads the startup state.

@@ -1,6 +1,5 @@
 package dev.evenkeel.node.wiring;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.jobs.BulkPutGuard;
@@ -64,14 +63,13 @@ final class TransferWiring {
   List<Operation> operations(
       TableService tables,
       PolicyRules policies,
-      ClusterVersion version,
       @Nullable ArchiveWiring archiving,
       BackupOperations.@Nullable Archive archive) {
     Bucket.Resolver buckets = archiving == null ? Bucket.Resolver.NONE : archiving.buckets();
     return TransferOperations.of(
         tables,
         policies,
-        new TransferRequests(transfers, buckets, version, archive, tables.ids()),
+        new TransferRequests(transfers, buckets, archive, tables.ids()),
         archiving == null ? null : archiving.importErrors(),
         guard::check);
   }

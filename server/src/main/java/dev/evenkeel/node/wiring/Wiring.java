@@ -3,7 +3,6 @@ package dev.evenkeel.node.wiring;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.JobPaceStore;
@@ -55,7 +54,6 @@ import dev.evenkeel.control.trigger.TriggerMeters;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.control.trigger.api.TriggerOperations;
 import dev.evenkeel.control.upgrade.UpgradeService;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.CatalogueGrowth;
@@ -123,7 +121,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -208,10 +205,9 @@ final class Wiring {
         lifecycle.add(
             new VectorMemory(environment, options.telemetry(), scheduler, options.vectors()));
     nodes.forEach(node -> node.shareWith(scheduler, vectors));
-    nodes.forEach(node -> node.setAllowedFeatures(startupState.version()::allows));
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);
-    this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
+    this.identities = new IamStore(system, catalogue.iam(), refresher);
     this.iam = AccessWiring.iam(environment, region, options, identities, room);
 
     this.archiving = options.archive() == null ? null : newArchiving(options.archive());
@@ -247,7 +243,6 @@ final class Wiring {
             zones,
             system,
             catalogue,
-            startupState.version(),
             startupState.archiveRecords(),
             archive.log(),
             options.triggers().fingerprint());
@@ -258,7 +253,8 @@ final class Wiring {
         SettingsWiring.archive(live, archive.log(), options.retention()),
         options.retention(),
         scrubs,
-        new DeletionMarks(system));
+        new DeletionMarks(system),
+        startupState.version());
   }
 
   private BackgroundScheduler startScheduler(CrashGuard crashes) {
@@ -367,7 +363,6 @@ final class Wiring {
         global.tables(),
         new EncryptionStatus(
             options.encryption(), catalogue, options.endpoint().requiresAccessKey()),
-        startupState.version(),
         scheduler.crashes(),
         settings.survey(),
         () -> testing.onInitialized(indexWait, limits));
@@ -412,7 +407,6 @@ final class Wiring {
         nodes,
         router,
         catalogue,
-        startupState.version(),
         IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
         testing.indexDelays(),
         options.telemetry());
@@ -423,11 +417,7 @@ final class Wiring {
         environment,
         new TableResolver(
             catalogue,
-            new Arns(
-                arns.region(),
-                () ->
-                    !options.endpoint().requiresAccessKey().getAsBoolean()
-                        && startupState.version().allows(Feature.ENCRYPTION)),
+            new Arns(arns.region(), () -> !options.endpoint().requiresAccessKey().getAsBoolean()),
             live.follow(CapacitySettings.TABLES_MAX)),
         replicas,
         testing.around(
@@ -459,12 +449,7 @@ final class Wiring {
 
   private ScrubStatus newScrubStatus() {
     return new ScrubStatus(
-        scrubs,
-        catalogue,
-        startupState.version(),
-        zones,
-        nodes.peers().time(),
-        live.follow(RepairSettings.SCRUB_INTERVAL));
+        scrubs, catalogue, zones, nodes.peers().time(), live.follow(RepairSettings.SCRUB_INTERVAL));
   }
 
   private ScheduleRunner startSchedules(TableService tables) {
@@ -525,14 +510,11 @@ final class Wiring {
         BackgroundTask.every(
             "access-key-escrow",
             Duration.ofSeconds(1),
-            () -> {
-              if (startupState.version().allows(Feature.KEY_ESCROW)) {
+            () ->
                 escrow.save(
                     () -> RestoredKeys.region(system),
                     NodeIdentity.node(nodes.self()),
-                    options.encryption().writingKey());
-              }
-            }));
+                    options.encryption().writingKey())));
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
@@ -588,9 +570,7 @@ final class Wiring {
     Tasks tasks = environment.tasks();
     List<Operation> all = onItems(items, transactions);
     all.addAll(StreamOperations.of(triggers.context().streams(), arns, tasks));
-    PolicyRules policies =
-        new PolicyRules(
-            options.endpoint().requiresAccessKey(), startupState.version(), iam.authorizer());
+    PolicyRules policies = new PolicyRules(iam.authorizer());
     List<Operation> control = new ArrayList<>();
     control.addAll(
         TableOperations.of(
@@ -598,10 +578,8 @@ final class Wiring {
     control.addAll(
         ReplicaAutoScaling.operations(tables.tables(), global.tables().scaling(), tasks));
     control.addAll(BackupOperations.of(tables, backupArchive()));
-    control.addAll(
-        transfers.operations(tables, policies, startupState.version(), archiving, backupArchive()));
-    control.addAll(
-        TriggerOperations.of(triggers, iam.authorizer(), startupState.version(), tables));
+    control.addAll(transfers.operations(tables, policies, archiving, backupArchive()));
+    control.addAll(TriggerOperations.of(triggers, iam.authorizer(), tables));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(admin);
     LongFunction<List<KeyUsage>> hot = AdmissionWiring.hotKeys(admission, nodes, isMultiProcess);
@@ -619,7 +597,7 @@ final class Wiring {
             all,
             faults -> onItems(items.with(faults), transactions),
             items.indexWait(),
-            new ShardCloser(triggers.context().streams(), router, startupState.version()));
+            new ShardCloser(triggers.context().streams(), router));
     MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
@@ -639,7 +617,6 @@ final class Wiring {
       GlobalWiring global,
       TableService tables,
       ScheduleRunner schedules) {
-    ClusterVersion version = startupState.version();
     Clock time = nodes.peers().time();
     NodeProgress progress = new NodeProgress(region, scheduler, propagator, environment.tasks());
     nodes.first().dispatcher().register(JobMessage.class, progress);
@@ -651,14 +628,12 @@ final class Wiring {
         autoadmin.splits()::plan,
         fleet,
         upgrades,
-        new ArchiveAdmin(
-            archived(ArchiveWiring::guard), startupState.archiveRecords(), version, disaster),
-        new ScrubOperations(scrubs, catalogue, version, zones, time),
+        new ArchiveAdmin(archived(ArchiveWiring::guard), startupState.archiveRecords(), disaster),
+        new ScrubOperations(scrubs, catalogue, zones, time),
         Stream.of(
-                new JobOperations(fleet, progress, paces, autoadmin.backups(), replicas, version)
-                    .all(),
-                new ScheduleOperations(schedules, catalogue, version, time).all(),
-                new ExpiredDataOperations(archived(ArchiveWiring::marks), version).all(),
+                new JobOperations(fleet, progress, paces, autoadmin.backups(), replicas).all(),
+                new ScheduleOperations(schedules, catalogue, time).all(),
+                new ExpiredDataOperations(archived(ArchiveWiring::marks)).all(),
                 List.of(
                     TimelineDeletion.operation(archived(this::newTimelineDeletion)),
                     new RestoreFromSource(
@@ -666,7 +641,6 @@ final class Wiring {
                         tables,
                         system,
                         autoadmin.backups(),
-                        version,
                         time)),
                 monitoring.operations(),
                 settings.all(),
@@ -689,13 +663,10 @@ final class Wiring {
     Clock time = nodes.peers().time();
     Duration interval =
         Objects.requireNonNullElse(log, ArchiveOptions.DEFAULT).timing().archiveInterval();
-    RecoveryPoint point = new RecoveryPoint(catalogue, startupState.version(), time, interval);
+    RecoveryPoint point = new RecoveryPoint(catalogue, time, interval);
     nodes.first().dispatcher().register(ArchiveProgress.class, point);
     BackupAges backups = new BackupAges(catalogue, autoadmin.backups(), schedules::known, time);
     runner.start(backups.task());
-    Optional.ofNullable(options.encryption().archive())
-        .ifPresent(
-            archive -> archive.beginWhen(() -> startupState.version().allows(Feature.ENCRYPTION)));
     Supplier<@Nullable ArchiveReport> report =
         archiving == null
             ? () -> null
@@ -721,8 +692,7 @@ final class Wiring {
     }
     Supplier<@Nullable ArchiveReport> sent = () -> isMultiProcess ? report.get() : null;
     nodes.forEach(node -> node.peers().setArchiveReportSource(sent));
-    return new DisasterStatus(
-        new ArchiveStatus(nodes, report), point, backups, zones, startupState.version(), log);
+    return new DisasterStatus(new ArchiveStatus(nodes, report), point, backups, zones, log);
   }
 
   private void startScrub(Propagator propagator, RegionFleet fleet) {
@@ -738,7 +708,6 @@ final class Wiring {
               zones,
               replicas,
               catalogue,
-              startupState.version(),
               scrubs,
               autoadmin.backups(),
               propagator,

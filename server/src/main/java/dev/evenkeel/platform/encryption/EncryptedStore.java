@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Encrypts the objects of an archive, and still reads those from before encryption was enabled.
@@ -36,7 +35,6 @@ public final class EncryptedStore implements ObjectStore {
   private final Keys keys;
   private final Clock clock;
   private final AtomicReference<@Nullable Markers> markers = new AtomicReference<>();
-  private volatile BooleanSupplier mayBegin = () -> false;
 
   /// The keys of a process.
   public interface Keys {
@@ -66,11 +64,6 @@ public final class EncryptedStore implements ObjectStore {
     this.clock = clock;
   }
 
-  /// @param condition whether all nodes can read encrypted objects
-  public void beginWhen(BooleanSupplier condition) {
-    mayBegin = condition;
-  }
-
   /// Returns the key for new objects, or null if they are plain. Does not block.
   public @Nullable EncryptionKey writingKey() {
     @Nullable Markers known = markers.get();
@@ -78,16 +71,8 @@ public final class EncryptedStore implements ObjectStore {
   }
 
   private @Nullable EncryptionKey writingKey(EncryptionKeys own, List<String> used) {
-    if (used.isEmpty()) {
-      return mayBegin.getAsBoolean() ? own.active() : null;
-    }
     // The activation may have reached another process first.
-    return own.active() != null ? own.active() : own.find(used.getFirst());
-  }
-
-  /// Whether a key is active, but the upgrade has not been finalized.
-  public boolean isPending() {
-    return keys.current().active() != null && writingKey() == null;
+    return own.active() != null || used.isEmpty() ? own.active() : own.find(used.getFirst());
   }
 
   /// Returns what the operator must attend to, or an empty string. Does not block.

@@ -65,7 +65,7 @@ public record Command(
     record Stamp(byte[] key, byte[] value) implements Mutation {}
 
     /// Changes nothing, but makes every storage replica keep a snapshot of this slot for scrub. It
-    /// is the only mutation of its command. Since cluster version 3.
+    /// is the only mutation of its command.
     record Digest(long id) implements Mutation {}
   }
 

@@ -32,14 +32,14 @@ import java.util.List;
 /// @param micros when the entry was proposed
 /// @param left the first child's part of the parent's totals
 /// @param hasShardStarts whether the children store the starts of their shards even if the parent
-///   does not. Such an entry has version 0x02, since cluster version 6.
+///   does not. Such an entry has version 0x02.
 public record SplitEntry(
     long first, Bytes at, long micros, PartitionStats left, boolean hasShardStarts) {
   private static final byte VERSION = 0x01;
   private static final byte WITH_SHARD_STARTS = 0x02;
 
   public SplitEntry(long first, Bytes at, long micros, PartitionStats left) {
-    this(first, at, micros, left, false);
+    this(first, at, micros, left, true);
   }
 
   public byte[] encode() {
@@ -151,8 +151,7 @@ public record SplitEntry(
     batch.put(StoredKeys.streamBound(parent.group(), label, true), bound);
     for (Partition child : children(parent)) {
       batch.put(StoredKeys.streamBound(child.group(), label, false), start);
-      // The proposer may not know the cluster version yet, but the children's sequence numbers must
-      // not return to the lower format.
+      // The children's sequence numbers must not return to the lower format.
       if (hasShardStarts || !span.shards().isEmpty()) {
         batch.put(StoredKeys.shardStart(child.group(), label, StreamSpan.ShardStart.FIRST), shard);
       }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// label ‖ 0x00 0x00                → slot (8) ‖ commit time (8) ‖ view      start of a stream
 /// label ‖ 0x00 0x01                → slot (8) ‖ commit time (8)             its end
 /// label ‖ 0x00 0x02 ‖ ID time (8)  → slot (8) ‖ commit time (8) ‖ parent's ID time (8)
-///                                                    start of a shard; since cluster version 6
+///                                                    start of a shard
 /// ```
 public final class StreamBounds {
   /// Every page of changes lists its shards, so their number needs a limit.
@@ -49,7 +49,7 @@ public final class StreamBounds {
 
   /// Adds the mutations that switch from one stream to another. Null means no stream.
   ///
-  /// @param hasShardStarts whether the cluster version allows storing the start of a shard
+  /// @param hasShardStarts false for a capture, which has no shards
   static void change(
       long group,
       @Nullable StreamSettings from,

@@ -11,7 +11,6 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.SchemaCodec;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.ItemVersion;
 import dev.evenkeel.data.model.Partition;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,6 @@ public final class WriteEvaluator {
   private final ItemStore store;
   private final SpeculativeState newest;
   private final Supplier<PartitionStats> applied;
-  private final Predicate<Feature> allows;
   private final Transactions transactions;
   private final ReplicationEvaluator replication;
   private final StepBudget budget = new StepBudget();
@@ -57,14 +54,11 @@ public final class WriteEvaluator {
   }
 
   /// @param applied supplies the totals of the applied state
-  /// @param allows whether the cluster version allows a feature's formats
   public WriteEvaluator(
       Partition partition,
       ItemStore store,
       SpeculativeState newest,
-      Supplier<PartitionStats> applied,
-      Predicate<Feature> allows) {
-    this.allows = allows;
+      Supplier<PartitionStats> applied) {
     this.partition = partition;
     this.store = store;
     this.newest = newest;
@@ -337,8 +331,7 @@ public final class WriteEvaluator {
     }
     List<Command.Mutation> mutations = new ArrayList<>();
     mutations.add(new Command.Mutation.Put(key, SchemaCodec.encode(next)));
-    StreamBounds.change(
-        group(), schema.stream(), next.stream(), allows.test(Feature.SHARD_ROLLOVER), mutations);
+    StreamBounds.change(group(), schema.stream(), next.stream(), true, mutations);
     StreamBounds.change(group(), schema.capture(), next.capture(), false, mutations);
     if (!Objects.equals(schema.expiryAttribute(), next.expiryAttribute())) {
       ExpiryBackfill.begin(partition, next.expiryAttribute() != null, mutations);

@@ -29,8 +29,8 @@
 /// epoch    = number (8)
 /// ```
 ///
-/// [PartitionStats] describes the format of the stats. Since cluster version 4, the old item of a
-/// mutation or record may be an `ItemDelta` to the new item.
+/// [PartitionStats] describes the format of the stats. The old item of a mutation or record may be
+/// an `ItemDelta` to the new item.
 ///
 /// A **change record** describes one change to an item. In partitions that have a global index or a
 /// stream, it is stored atomically with the change, under the entry's slot. The schema that

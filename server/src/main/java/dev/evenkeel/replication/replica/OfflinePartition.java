@@ -35,13 +35,10 @@ import org.jspecify.annotations.Nullable;
 public final class OfflinePartition {
   private final ItemStore store;
   private final Partition partition;
-  private final int version;
   private ReplicaState state;
 
   /// @param store must contain the partition's data as of the state
-  /// @param version the cluster version, which limits the formats that requests store
-  public OfflinePartition(ItemStore store, ReplicaState state, int version) {
-    this.version = version;
+  public OfflinePartition(ItemStore store, ReplicaState state) {
     this.store = store;
     this.partition = state.partition();
     this.state = state;
@@ -121,12 +118,7 @@ public final class OfflinePartition {
   }
 
   private WriteEvaluator evaluator() {
-    return new WriteEvaluator(
-        partition,
-        store,
-        new SpeculativeState(store),
-        state::totals,
-        feature -> feature.isIn(version));
+    return new WriteEvaluator(partition, store, new SpeculativeState(store), state::totals);
   }
 
   private void apply(Value value) throws IOException {

@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.engine.paxos.PeerDisks;
 import dev.evenkeel.engine.paxos.Support;
@@ -59,9 +58,6 @@ public record ReplicaContext(
 
     /// Whether other nodes should lead; see [NodeReport#lossy].
     boolean isLossy();
-
-    /// Whether the cluster version is known to allow the feature's formats.
-    boolean allows(Feature feature);
 
     /// Ticks the replica until it is idle.
     void onBusy(StorageReplica replica);

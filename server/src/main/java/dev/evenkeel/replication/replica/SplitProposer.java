@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Pace;
@@ -232,12 +231,7 @@ final class SplitProposer {
     long micros =
         Math.max(replica.clocks().wallMicros(), replica.state().order().clockMicros() + 1);
     SplitEntry splitEntry =
-        new SplitEntry(
-            current.request.first(),
-            current.request.at(),
-            micros,
-            firstChild,
-            node.host().allows(Feature.SHARD_ROLLOVER));
+        new SplitEntry(current.request.first(), current.request.at(), micros, firstChild);
     boolean isProposed = replica.participant().split(splitEntry.encode(), now) > 0;
     if (!isProposed) {
       node.host().expectChildren(current.request.first(), false);

@@ -9,7 +9,6 @@ import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.paxos.Lease;
@@ -106,11 +105,7 @@ final class Writes {
     this.isMember = other -> replica.configuration().contains(other);
     this.evaluator =
         new WriteEvaluator(
-            replica.partition(),
-            replica.store(),
-            speculative,
-            () -> replica.state().totals(),
-            host::allows);
+            replica.partition(), replica.store(), speculative, () -> replica.state().totals());
     this.splitProposer = new SplitProposer(replica, node, evaluator, speculative);
   }
 
@@ -604,8 +599,8 @@ final class Writes {
 
   private void propose(Verdict.Entry entry, WriteOutcome outcome, Caller done) {
     long micros = entry.micros() > lastCommitMicros ? entry.micros() : lastCommitMicros + STEP_MIN;
-    Command plain = new Command(micros, barrier, entry.statsDelta(), entry.mutations());
-    Command command = host.allows(Feature.ITEM_DELTAS) ? plain.withDeltas() : plain;
+    Command command =
+        new Command(micros, barrier, entry.statsDelta(), entry.mutations()).withDeltas();
     byte[] bytes = command.encode();
     long now = environment.clock().monotonicNanos();
     long slot = replica.participant().propose(bytes, now);

@@ -1,7 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -68,16 +67,12 @@ public final class Absences {
   boolean poll() {
     Set<Long> before = overdue;
     overdue = new HashSet<>(since.keySet());
-    overdue.removeIf(member -> remainingWait(member).isPresent());
+    overdue.removeIf(member -> waitFor(member).isPresent());
     return !before.containsAll(overdue);
   }
 
   /// Returns the wait for a member that is missing, or nothing if its items are needed now.
   public Optional<Wait> waitFor(long member) {
-    return node.host().allows(Feature.STAND_INS) ? remainingWait(member) : Optional.empty();
-  }
-
-  private Optional<Wait> remainingWait(long member) {
     long now = now();
     Duration elapsed =
         Duration.ofNanos(now - since.computeIfAbsent(member, _ -> detector.lastAlive(member, now)));
@@ -99,14 +94,9 @@ public final class Absences {
   /// Returns the log replica that replaces a failed member. If that was a stand-in, its successor
   /// stands in for the same node.
   Review successor(StorageReplica replica, Member failed, long spare, long now) {
-    Member.@Nullable StandIn standIn = failed.standIn();
-    if (standIn == null && node.host().allows(Feature.STAND_INS)) {
-      standIn = new Member.StandIn(failed.node(), true);
-    }
-    Member successor = new Member(spare, Member.Kind.LOG, standIn);
-    return standIn == null
-        ? new Review(successor, name(failed.node()) + " has failed")
-        : review(replica, successor, now);
+    Member.StandIn standIn =
+        Objects.requireNonNullElse(failed.standIn(), new Member.StandIn(failed.node(), true));
+    return review(replica, new Member(spare, Member.Kind.LOG, standIn), now);
   }
 
   /// Returns what a stand-in should be now. One that stops waiting remains a stand-in while it
@@ -146,7 +136,7 @@ public final class Absences {
     if (replica.isSplitRequested()) {
       return "it must split while " + name(absent) + " is away";
     }
-    return remainingWait(absent).isPresent()
+    return waitFor(absent).isPresent()
         ? ""
         : name(absent) + " has not returned within rebuild-after";
   }

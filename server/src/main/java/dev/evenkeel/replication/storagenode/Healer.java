@@ -3,7 +3,6 @@ package dev.evenkeel.replication.storagenode;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Participant;
@@ -246,7 +245,7 @@ public final class Healer implements AutoCloseable {
     if (now - nextPassAt >= 0 && !isPassRunning) {
       nextPassAt = now + POLL_INTERVAL.toNanos();
       boolean hasNodeChanges = failureDetector.poll(now);
-      if (failureDetector.takeLoss() && node.host().allows(Feature.STAND_INS)) {
+      if (failureDetector.takeLoss()) {
         // A stand-in receives the entries that the stores do not hold durably. Flush them while the
         // failure timeout runs.
         delegate.checkpoint();

@@ -1,7 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeReport;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.ReplicaState;
@@ -29,11 +28,6 @@ record NodeReplicaHost(StorageNode node, ReplicaConditions conditions, AtomicLon
   @Override
   public boolean isLossy() {
     return node.reporter().avoidsLeadership();
-  }
-
-  @Override
-  public boolean allows(Feature feature) {
-    return node.allows(feature);
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Support;
 import dev.evenkeel.engine.rpc.Messenger;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -45,7 +44,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The replicas of one node, together with the log, store, messenger and support state that they
@@ -70,7 +68,6 @@ public final class StorageNode implements AutoCloseable {
   /// Null until the replicas have been recovered.
   private volatile HeapShare.@Nullable Holder memory;
 
-  private volatile Predicate<Feature> allowedFeatures = feature -> feature.isIn(Feature.OLDEST);
   private final Ticker ticker;
   private final ReplicaRemover replicaRemover;
   private final Healer healer;
@@ -616,15 +613,6 @@ public final class StorageNode implements AutoCloseable {
     }
   }
 
-  /// Until this is called, replicas store only the formats of the oldest cluster version.
-  public void setAllowedFeatures(Predicate<Feature> isAllowed) {
-    allowedFeatures = isAllowed;
-  }
-
-  boolean allows(Feature feature) {
-    return allowedFeatures.test(feature);
-  }
-
   /// Takes over everything that the process has connected to this node's previous instance.
   public void takeOverFrom(StorageNode previous) {
     changeListeners.addAll(previous.changeListeners);
@@ -633,7 +621,6 @@ public final class StorageNode implements AutoCloseable {
     preloading.takeOverFrom(previous.preloading);
     jobs().takeOverFrom(previous.jobs());
     context.vectors().takeOverFrom(previous.context.vectors());
-    allowedFeatures = previous.allowedFeatures;
     expiryListener = previous.expiryListener;
     replicas.all().stream().filter(StorageReplica::serves).forEach(this::notifyChangeListeners);
   }

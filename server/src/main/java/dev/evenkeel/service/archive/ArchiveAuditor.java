@@ -3,7 +3,6 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.ArchiveMessage;
 import dev.evenkeel.cluster.message.MessageHandler;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.task.BackgroundTask;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -74,9 +73,6 @@ public final class ArchiveAuditor {
   }
 
   private void runOnce() throws IOException {
-    if (!context.version().allows(Feature.ARCHIVE_JOURNAL)) {
-      return;
-    }
     faults.raisePending();
     ArchiveRecords.Audit audit = context.records().audit();
     if (request == 0 && audit.requested() > audit.completed()) {

@@ -2,9 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.data.model.BackupSchedule;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.deletion.DeferredDeletion;
-import dev.evenkeel.platform.deletion.MemoryMarks;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Bugs;
 import java.io.IOException;
@@ -32,9 +30,6 @@ public final class ArchiveCleaner {
 
   /// Null while another process is the system leader.
   private @Nullable DeferredDeletion deletion;
-
-  /// Whether `deletion` stores its marks, which cluster version 5 does not allow.
-  private boolean isDurable;
 
   /// When the last regular cleanup began, on the monotonic clock.
   private long cleanedAt;
@@ -67,9 +62,8 @@ public final class ArchiveCleaner {
   private void runOnce() {
     DeferredDeletion current = deletion();
     long now = context.time().monotonicNanos();
-    DeletionMarks.@Nullable Cleanup cleanup = isDurable ? marks.cleanup() : null;
-    long request =
-        cleanup != null && cleanup.requested() > cleanup.completed() ? cleanup.requested() : 0;
+    DeletionMarks.Cleanup cleanup = marks.cleanup();
+    long request = cleanup.requested() > cleanup.completed() ? cleanup.requested() : 0;
     if (request == 0 && now - cleanedAt < context.options().timing().cleanupInterval().toNanos()) {
       return;
     }
@@ -89,18 +83,13 @@ public final class ArchiveCleaner {
   }
 
   private DeferredDeletion deletion() {
-    boolean mayStore = context.version().allows(Feature.DELETION_MARKS);
-    if (deletion == null || mayStore != isDurable) {
+    if (deletion == null) {
       ArchiveOptions.Timing timing = context.options().timing();
       DeferredDeletion next =
           new DeferredDeletion(
-              mayStore ? marks : new MemoryMarks(),
-              context.time(),
-              timing.deletionWait(),
-              timing.cleanupInterval());
+              marks, context.time(), timing.deletionWait(), timing.cleanupInterval());
       next.begin();
       deletion = next;
-      isDurable = mayStore;
     }
     return deletion;
   }
@@ -123,9 +112,8 @@ public final class ArchiveCleaner {
   }
 
   private boolean isHistoryKept() {
-    return isDurable
-        && marks.all().stream()
-            .anyMatch(mark -> mark.isKept() && !DeletionMarks.isBackup(mark.id()));
+    return marks.all().stream()
+        .anyMatch(mark -> mark.isKept() && !DeletionMarks.isBackup(mark.id()));
   }
 
   private boolean isHistoryDue() {

@@ -2,7 +2,6 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.catalogue.Transfer;
@@ -16,6 +15,7 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.task.BackgroundScheduler;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -45,7 +45,6 @@ public record ArchiveContext(
     Catalogue catalogue,
     BackupStore backups,
     TransferStore transfers,
-    ClusterVersion version,
     ObjectStore objects,
     ArchiveRecords records,
     ArchiveReaders readers,
@@ -101,5 +100,11 @@ public record ArchiveContext(
             .flatMap(arn -> Stream.ofNullable(catalogue.find(arn)))
             .filter(table -> !options().covers(table));
     return Stream.concat(covered.tables().stream(), sources).toList();
+  }
+
+  /// Returns the task that keeps this process's [ArchiveRecords] current.
+  public BackgroundTask recordsTask() {
+    return BackgroundTask.every(
+        "archive-watch", options().timing().pollInterval(), records::refresh);
   }
 }

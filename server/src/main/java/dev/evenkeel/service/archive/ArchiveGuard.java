@@ -2,7 +2,6 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.CachedRecord;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.message.ArchiveMessage.FindProbe;
@@ -10,7 +9,6 @@ import dev.evenkeel.cluster.message.ArchiveMessage.ProbeResult;
 import dev.evenkeel.cluster.message.ArchiveMessage.Standing;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -114,7 +112,6 @@ public final class ArchiveGuard {
       Zones zones,
       SystemTable system,
       Catalogue catalogue,
-      ClusterVersion version,
       ArchiveRecords records,
       ArchiveOptions options,
       String fingerprint) {}
@@ -148,7 +145,7 @@ public final class ArchiveGuard {
   /// may not record the previous location, or may have moved to a machine without the mount.
   public void requireStartable() throws IOException {
     boolean isSingleProcess = !setup.zones.mayGrow() && setup.nodes.size() >= members().size();
-    if (isChangeConfirmed || !isSingleProcess || !isEnabled()) {
+    if (isChangeConfirmed || !isSingleProcess) {
       return;
     }
     ArchiveIdentity known = identity.read();
@@ -198,13 +195,9 @@ public final class ArchiveGuard {
     return setup.zones.of(setup.nodes.self()).isEmpty();
   }
 
-  private boolean isEnabled() {
-    return setup.version.allows(Feature.ARCHIVE_IDENTITY);
-  }
-
   private ArchiveIdentity current() throws IOException {
     try {
-      return isEnabled() ? identity.cached() : ArchiveIdentity.NONE;
+      return identity.cached();
     } catch (ApiException e) {
       throw asOutage(e);
     }
@@ -222,7 +215,7 @@ public final class ArchiveGuard {
   public void requireAdmission() throws IOException {
     String id = current().id();
     // The default archive is inside the data directory, and needs no marker.
-    boolean isExempt = !isEnabled() || (id.isEmpty() && !setup.options.archivesAll());
+    boolean isExempt = id.isEmpty() && !setup.options.archivesAll();
     if (isExempt || state.is(Standing.ADMITTED, id)) {
       return;
     }
@@ -381,7 +374,6 @@ public final class ArchiveGuard {
   ///
   /// @throws ApiException a ValidationException if a running node has another archive
   public void adopt() throws IOException {
-    setup.version.require(Feature.ARCHIVE_IDENTITY);
     lock.lock();
     try {
       String timeline = setup.records.timeline().id();

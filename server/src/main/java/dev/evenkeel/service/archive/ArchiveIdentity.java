@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The system item that names the cluster's archive. Since cluster version 6.
+/// The system item that names the cluster's archive.
 ///
 /// @param id names the empty object `archives/<id>`, the *marker*. Empty until the cluster has
 ///   adopted an archive.

@@ -16,8 +16,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// The archive's state in the system table: the [Timeline] and the items `archive-alarm`,
-/// `archive-audit` and `archive-snapshots`. They exist from cluster version 3 on. Thread-safe. All
-/// methods block except [#cached].
+/// `archive-audit` and `archive-snapshots`. Thread-safe. All methods block except [#cached].
 public final class ArchiveRecords {
 
   private static final Codec<Alarm> ALARM =
@@ -122,7 +121,7 @@ public final class ArchiveRecords {
 
   /// Returns the message of the cached alarm, or an empty string if there is none or it has
   /// expired.
-  String alarmMessage() {
+  public String alarmMessage() {
     return message(cached.alarm);
   }
 

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A process's archiving in one timeline and format. Methods block unless noted otherwise.
+/// A process's archiving in one timeline. Methods block unless noted otherwise.
 final class ArchiveSession {
   /// Maximum number of groups archived concurrently.
   private static final int CONCURRENCY = 16;
@@ -43,7 +43,7 @@ final class ArchiveSession {
   private final ArchiveContext context;
   private final RegionArchive archive;
   private final ArchiveFaults faults;
-  private final LogWriter writer;
+  private final Journal writer;
   private final ClockSteps steps;
   private final Map<Long, GroupArchiver> groups = new ConcurrentHashMap<>();
 
@@ -81,13 +81,8 @@ final class ArchiveSession {
   /// When this process last could not write to the archive, on the monotonic clock.
   private volatile long failedAt;
 
-  /// @param isChained whether to write the format of cluster version 3
   ArchiveSession(
-      ArchiveContext context,
-      RegionArchive archive,
-      ArchiveFaults faults,
-      ClockSteps steps,
-      boolean isChained)
+      ArchiveContext context, RegionArchive archive, ArchiveFaults faults, ClockSteps steps)
       throws IOException {
     this.context = context;
     this.archive = archive;
@@ -104,15 +99,11 @@ final class ArchiveSession {
     if (inheritedMicros > 0 && now - inheritedMicros > lag + RecoveryWindow.CLOCK_STEP_MAX) {
       steps.onSkipped(inheritedMicros, now);
     }
-    if (isChained) {
-      ArchiveWatermarks own = new ArchiveWatermarks();
-      own.read(archive, journal);
-      unended.addAll(own.groups());
-      watermarks.addAll(coverage.watermarks());
-      this.writer = new Journal(context, archive, coverage.journals());
-    } else {
-      this.writer = new LogWriter.PerGroup(archive, context.node());
-    }
+    ArchiveWatermarks own = new ArchiveWatermarks();
+    own.read(archive, journal);
+    unended.addAll(own.groups());
+    watermarks.addAll(coverage.watermarks());
+    this.writer = new Journal(context, archive, coverage.journals());
   }
 
   ArchiveContext context() {
@@ -127,7 +118,7 @@ final class ArchiveSession {
     return faults;
   }
 
-  LogWriter writer() {
+  Journal writer() {
     return writer;
   }
 
@@ -197,15 +188,12 @@ final class ArchiveSession {
     return isEnded;
   }
 
-  /// Handles archived entries that differ from a replica's. Cluster version 2 has no timelines, so
-  /// it only reports them.
+  /// Handles archived entries that differ from a replica's.
   void onForeignHistory(long group) throws IOException {
     reportMismatch(group);
-    if (writer instanceof Journal journal) {
-      isEnded = true;
-      journal.abandon();
-      throw new IOException("timeline " + archive.region() + " has ended");
-    }
+    isEnded = true;
+    writer.abandon();
+    throw new IOException("timeline " + archive.region() + " has ended");
   }
 
   void reportMismatch(long group) {
@@ -233,8 +221,7 @@ final class ArchiveSession {
     groups.keySet().retainAll(replicas.keySet());
     // Once a table is gone, an earlier end may be an audit's record of damage.
     justEnded.retainAll(replicas.keySet());
-    Map<Long, ArchivePosition> reported =
-        follows && writer.isChained() ? leadersPositions(replicas.values()) : Map.of();
+    Map<Long, ArchivePosition> reported = follows ? leadersPositions(replicas.values()) : Map.of();
     AtomicBoolean isCaughtUp = new AtomicBoolean(true);
     List<Parallel.Job> jobs = new ArrayList<>();
     for (StorageReplica replica : replicas.values()) {
@@ -320,8 +307,7 @@ final class ArchiveSession {
   /// Archives what the replicas have applied, whether or not they lead. Needs no quorum, and may
   /// run concurrently with a pass.
   void drain(Collection<StorageReplica> replicas) throws IOException {
-    Map<Long, ArchivePosition> reported =
-        writer.isChained() ? leadersPositions(replicas) : Map.of();
+    Map<Long, ArchivePosition> reported = leadersPositions(replicas);
     List<Parallel.Job> jobs = new ArrayList<>();
     for (StorageReplica replica : replicas) {
       GroupArchiver group =

@@ -4,7 +4,6 @@ import dev.evenkeel.platform.environment.DamagedObjectException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -14,17 +13,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the time up to which each group's log is archived, which an idle group's entries cannot
-/// show. Each node publishes them for the groups it leads, in its [Journal] or, in cluster version
-/// 2, in an object of their own. Thread-safe.
+/// show. Each node publishes them for the groups it leads, in its [Journal]. Thread-safe.
 final class ArchiveWatermarks {
   private static final System.Logger LOGGER = System.getLogger(ArchiveWatermarks.class.getName());
   private static final int RECORD_BYTES = 3 * Long.BYTES;
 
   private final Map<Long, Watermark> marks = new ConcurrentSkipListMap<>();
-
-  /// Whether the watermarks from this node's previous run have been loaded. Accessed only by the
-  /// writer.
-  private boolean isResumed;
 
   /// States that all commits up to `micros` are in the archived log up to `slot`.
   ///
@@ -77,25 +71,6 @@ final class ArchiveWatermarks {
     for (ByteBuffer in = ByteBuffer.wrap(encoded); in.hasRemaining(); ) {
       add(in.getLong(), new Watermark(in.getLong(), in.getLong()));
     }
-  }
-
-  /// Writes the watermarks to the object of the given node number.
-  void write(RegionArchive archive, int node) throws IOException {
-    String name = archive.layout().watermarks() + node;
-    if (!isResumed) {
-      resume(archive, name);
-    }
-    Records records = new Records();
-    byte[] encoded = encode();
-    for (int at = 0; at < encoded.length; at += RECORD_BYTES) {
-      records.add(Arrays.copyOfRange(encoded, at, at + RECORD_BYTES));
-    }
-    records.write(new ObjectSink(archive.objects(), ObjectCodec.GZIP), name);
-  }
-
-  private void resume(RegionArchive archive, String name) throws IOException {
-    merge(archive, name);
-    isResumed = true;
   }
 
   /// Adds the watermarks in all nodes' objects of cluster version 2.

@@ -1,8 +1,6 @@
 package dev.evenkeel.service.archive;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
@@ -15,7 +13,6 @@ public final class ArchivedRegions {
   private final ObjectStore objects;
   private final ArchiveReaders readers;
   private final ScratchStore.Opener stores;
-  private final ClusterVersion version;
 
   /// A region found in the archive.
   public record Found(String id, Coverage coverage) {
@@ -25,12 +22,7 @@ public final class ArchivedRegions {
     }
   }
 
-  public ArchivedRegions(
-      ObjectStore objects,
-      ArchiveReaders readers,
-      ScratchStore.Opener stores,
-      ClusterVersion version) {
-    this.version = version;
+  public ArchivedRegions(ObjectStore objects, ArchiveReaders readers, ScratchStore.Opener stores) {
     this.readers = readers;
     this.objects = objects;
     this.stores = stores;
@@ -60,8 +52,7 @@ public final class ArchivedRegions {
   }
 
   public LostRegion open(Found region) throws IOException {
-    boolean allowsCuts = version.allowsNow(Feature.LOG_CUTS);
-    return new LostRegion(readers.open(region.id), stores, allowsCuts);
+    return new LostRegion(readers.open(region.id), stores);
   }
 
   /// Returns the ID of the current timeline if the source is the cluster's own archive, and

@@ -21,15 +21,15 @@ record EncodedBatch(LogBatch header, List<byte[]> records) {
 
   /// @param entries one or more consecutive entries
   /// @param micros the highest commit time of all earlier entries
-  /// @param before the chain before the first entry, or null for a batch of cluster version 2
-  static EncodedBatch of(List<Entry> entries, long micros, @Nullable HashChain before) {
+  /// @param before the chain before the first entry
+  static EncodedBatch of(List<Entry> entries, long micros, HashChain before) {
     List<byte[]> records = encode(entries);
     return of(
         records,
         entries.getFirst().slot(),
         Math.max(micros, Replay.latestCommitMicros(entries)),
         before,
-        before == null ? null : before.plus(records));
+        before.plus(records));
   }
 
   private static EncodedBatch of(

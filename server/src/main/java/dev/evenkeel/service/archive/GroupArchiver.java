@@ -174,15 +174,13 @@ final class GroupArchiver {
   /// outdated, which only makes batches overlap.
   private void resume(StorageReplica leader, ArchiveRequirement requirement) throws IOException {
     ArchivedLog log = leader.progress().archived();
-    boolean isChained = session.writer().isChained();
-    if (isChained
-        && isNew
+    if (isNew
         && !position.isKnown()
         && log.begin() <= log.startSlot()
         && leader.state().appliedSlot() - log.startSlot() <= NEW_GROUP_ENTRIES_MAX) {
       position.adopt(ArchivePosition.start(log.startSlot()));
     }
-    if (!isChained || !position.isKnown() || hasNoBase(leader, requirement)) {
+    if (!position.isKnown() || hasNoBase(leader, requirement)) {
       refresh(leader);
     }
   }
@@ -301,11 +299,7 @@ final class GroupArchiver {
     if (begun == null) {
       return;
     }
-    // Release 0.2.0 reads only 32 bits.
-    long id =
-        session.writer().isChained()
-            ? Math.max(micros, begun.idMin)
-            : Integer.toUnsignedLong((int) micros);
+    long id = Math.max(micros, begun.idMin);
     PartitionSnapshot written;
     try (ArchivedLog.Snapshot snapshot = begun.snapshot) {
       written =
@@ -330,7 +324,7 @@ final class GroupArchiver {
 
   /// @param idMin sorts the snapshot after an earlier one of the same slot
   private record Begun(
-      ArchivedLog.Snapshot snapshot, @Nullable HashChain chain, boolean isRepair, long idMin) {}
+      ArchivedLog.Snapshot snapshot, HashChain chain, boolean isRepair, long idMin) {}
 
   /// Opens a snapshot, and archives the log up to its slot or records a gap instead. This must come
   /// first, because an archiver that finds a snapshot continues after it.
@@ -384,8 +378,7 @@ final class GroupArchiver {
       if (wasCaughtUp) {
         position.resetStall();
       }
-      if (isBehind(applied)
-          && (!session.writer().isChained() || position.hasStalledFor(takeoverDelay()))) {
+      if (isBehind(applied) && position.hasStalledFor(takeoverDelay())) {
         refresh(replica);
         if (isBehind(applied) && position.hasStalledFor(takeoverDelay())) {
           takeOver(replica, applied);

@@ -2,7 +2,6 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.message.ArchivePosition;
 import dev.evenkeel.cluster.message.HashChain;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.replication.replica.ArchivedLog;
@@ -18,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// Tracks how far one group is archived, and extends its archived log. Methods block unless noted
 /// otherwise. Not thread-safe, except for [#durable].
 final class GroupPosition {
-  /// Number of log objects that triggers a snapshot at cluster version 2, which writes an object
-  /// per interval.
-  private static final int UNCOMPACTED_OBJECTS_MAX = 4_096;
 
   private final ArchiveSession session;
   private final long group;
@@ -169,9 +165,6 @@ final class GroupPosition {
   /// an object, so a batch counts for the part of that interval since the previous commit.
   private long bytesMin(LogBatch batch) {
     ArchiveOptions options = session.context().options();
-    if (!session.writer().isChained()) {
-      return options.snapshotBytes() / UNCOMPACTED_OBJECTS_MAX;
-    }
     long interval = TimeUnit.MICROSECONDS.convert(options.timing().compactionInterval());
     long elapsed = batch.micros() - get().micros();
     // A batch without a commit, as after an election, may be the only one of its interval.
@@ -187,15 +180,10 @@ final class GroupPosition {
             .withSnapshot(snapshot.slot(), snapshot.id()));
   }
 
-  /// Returns the chain at a slot that is at or beyond the position, or null in cluster version 2.
-  @Nullable HashChain chainAt(long slot) {
+  /// Returns the chain at a slot that is at or beyond the position.
+  HashChain chainAt(long slot) {
     @Nullable HashChain chain = get().slot() == slot ? get().chain() : null;
-    if (chain != null || !session.writer().isChained()) {
-      return chain;
-    }
-    return session.context().version().allows(Feature.CHECKSUM_CHAINS)
-        ? HashChain.ofChecksumsAfter(slot)
-        : HashChain.ofDigestsAfter(slot);
+    return chain != null ? chain : HashChain.ofChecksumsAfter(slot);
   }
 
   /// Writes entries up to the given slot and returns whether the replica's log still had all of

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the small batches of all groups, and the watermarks, as one object per interval. No
 /// object is ever overwritten. [JournalCompactor] later moves the batches to their groups'
-/// directories.
-final class Journal implements LogWriter {
+/// directories. Thread-safe. Methods block.
+final class Journal {
   /// A batch of this size goes directly to its group's directory.
   private static final int DIRECT_BYTES = 256 << 10;
 
@@ -55,13 +55,10 @@ final class Journal implements LogWriter {
     this.lastMicros = written.isEmpty() ? 0 : written.getLast().micros();
   }
 
-  @Override
-  public boolean isChained() {
-    return true;
-  }
-
-  @Override
-  public void write(long group, EncodedBatch batch, Runnable onDurable) throws IOException {
+  /// Writes a batch, now or with the next [#flush].
+  ///
+  /// @param onDurable runs once this batch and all earlier ones are in the archive; must not block
+  void write(long group, EncodedBatch batch, Runnable onDurable) throws IOException {
     boolean isDirect = batch.header().bytes() >= DIRECT_BYTES;
     if (isDirect) {
       batch.write(archive.sink(), archive.layout().log(group));
@@ -81,13 +78,13 @@ final class Journal implements LogWriter {
     }
   }
 
-  @Override
-  public void flush() throws IOException {
+  /// Makes all batches durable.
+  void flush() throws IOException {
     put(null);
   }
 
-  @Override
-  public void publish(ArchiveWatermarks watermarks) throws IOException {
+  /// Makes all batches durable, together with watermarks that rely on them.
+  void publish(ArchiveWatermarks watermarks) throws IOException {
     put(watermarks.encode());
   }
 

@@ -6,7 +6,6 @@ import dev.evenkeel.cluster.message.ArchiveProgress;
 import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
@@ -88,7 +87,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
   /// Null until there is something to archive.
   private volatile @Nullable ArchiveSession session;
 
-  /// Null in cluster version 2.
+  /// Null until the timeline is claimed.
   private @Nullable WriterClaim claim;
 
   /// The archived tables by table ID, as of the last iteration.
@@ -350,43 +349,35 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
             : replica.leader() != 0);
   }
 
-  /// Before the archive has an identity, a node cannot verify that its uploads have reached the
-  /// cluster's archive, so it confirms nothing.
   private void announce(ArchiveProgress progress) {
     if (!context.options().archivesAll()
-        || !context.version().allows(Feature.ARCHIVE_PROGRESS)
         || (progress.complete().isEmpty() && progress.broken().isEmpty())) {
       return;
     }
     LocalNodes nodes = context.localNodes();
     progressHandler.onMessage(nodes.self(), progress);
     for (long peer : nodes.messenger().connected()) {
-      if (nodes.messenger().supports(peer, Feature.ARCHIVE_PROGRESS)) {
-        nodes.messenger().send(peer, progress);
-      }
+      nodes.messenger().send(peer, progress);
     }
   }
 
-  /// Returns the session, replacing it if the timeline or the cluster version has changed.
+  /// Returns the session, replacing it if the timeline has changed.
   private ArchiveSession session() throws IOException {
     @Nullable ArchiveSession current = session;
-    boolean isChained = context.version().allows(Feature.ARCHIVE_JOURNAL);
     if (current != null && current.isEnded()) {
       WriterClaim.startTimeline(context, faults, current.archive().region(), random);
       claim = null;
     }
-    if (isChained
-        && (claim == null || !claim.archive().equals(context.archive()) || !claim.exists())) {
+    if (claim == null || !claim.archive().equals(context.archive()) || !claim.exists()) {
       claim = null;
       WriterClaim acquired = WriterClaim.acquire(context, faults, random);
       context.records().refresh();
       claim = acquired;
     }
-    RegionArchive archive = claim == null ? context.archive() : claim.archive();
-    if (current == null
-        || current.writer().isChained() != isChained
-        || !current.archive().equals(archive)) {
-      current = new ArchiveSession(context, archive, faults, steps, isChained);
+    RegionArchive archive = claim.archive();
+    if (current == null || !current.archive().equals(archive)) {
+
+      current = new ArchiveSession(context, archive, faults, steps);
       session = current;
     }
     return current;
@@ -474,8 +465,8 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
 
   private void compact() throws IOException {
     @Nullable ArchiveSession current = session;
-    if (current != null && current.writer() instanceof Journal journal) {
-      journal.compactIfDue();
+    if (current != null) {
+      current.writer().compactIfDue();
     }
   }
 
@@ -523,8 +514,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
 
   private Optional<GroupArchiver> archiver(String timeline, long group) {
     return Optional.ofNullable(session)
-        .filter(
-            current -> current.archive().region().equals(timeline) && current.writer().isChained())
+        .filter(current -> current.archive().region().equals(timeline))
         .map(current -> current.group(group));
   }
 }

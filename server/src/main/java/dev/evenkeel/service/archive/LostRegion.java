@@ -27,14 +27,12 @@ public final class LostRegion implements AutoCloseable {
   private final ArchiveReader reader;
   private final Coverage coverage;
   private final ArchivedCatalogue catalogue;
-  private final boolean allowsCuts;
   private @Nullable SystemTableSnapshot newest;
 
-  LostRegion(ArchiveReader reader, ScratchStore.Opener stores, boolean allowsCuts) {
+  LostRegion(ArchiveReader reader, ScratchStore.Opener stores) {
     this.reader = reader;
     this.coverage = reader.coverage();
     this.catalogue = new ArchivedCatalogue(reader, stores);
-    this.allowsCuts = allowsCuts;
   }
 
   /// An archive in a data directory has none, and neither has a timeline that was abandoned at
@@ -188,19 +186,6 @@ public final class LostRegion implements AutoCloseable {
     long settled =
         new RecoveryWindow(complete, coverage.ambiguousTimes())
             .upTo(complete - Coverage.LEDGER_LOOKAHEAD);
-    if (!allowsCuts) {
-      RegionState state = at(settled, ledger, now);
-      return new RegionState(
-          state.system(),
-          state.moments(),
-          state.losses(),
-          state.description(),
-          Stream.concat(
-                  state.warnings().stream(),
-                  Stream.of(
-                      "later writes are omitted, because this cluster's upgrade is not finalized"))
-              .toList());
-    }
     FinalCut cut = new FinalCut(reader, all, group -> !needed.contains(group), settled);
     Backup.Moment moment = Backup.Moment.of(reader.archive().region(), ledger, complete);
     Map<Long, Backup.Moment> moments = new TreeMap<>();

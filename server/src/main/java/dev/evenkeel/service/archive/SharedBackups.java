@@ -105,8 +105,7 @@ public final class SharedBackups {
   }
 
   private Set<String> read(String timeline) throws IOException {
-    try (LostRegion region =
-        new LostRegion(context.readers().open(timeline), context.stores(), true)) {
+    try (LostRegion region = new LostRegion(context.readers().open(timeline), context.stores())) {
       if (!region.hasCatalogue()) {
         return Set.of();
       }

@@ -39,7 +39,7 @@
 /// to `log/`, and each node overwrites `progress/<node>` with one record per watermark.
 ///
 /// **Log archiving.** At each interval, each group's leader passes its newly applied entries to the
-/// node's [LogWriter]. The replicas retain them until they are archived, which followers learn from
+/// node's [Journal]. The replicas retain them until they are archived, which followers learn from
 /// the leader. If a group already has history when archiving starts, its archive begins with a
 /// snapshot. Another snapshot is taken when the log since the last one outgrows the partition.
 /// Chosen entries never change, so batches may overlap: if a leader fails to archive, another

@@ -5,7 +5,6 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupPositions;
 import dev.evenkeel.data.model.BackupPositions.Loss;
 import dev.evenkeel.data.model.BackupPositions.Position;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.PartitionSet;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -39,8 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class BackupPositioner {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /// How much later than a backup's creation time a position may be. Releases before 0.4.0 respond
-  /// to CreateBackup after this time.
+  /// How much later than a backup's creation time a position may be.
   private static final Duration PRECISION = Duration.ofSeconds(1);
 
   /// A snapshot pins memory and files, so a stalled backup that is older than this loses them.
@@ -217,9 +215,6 @@ public final class BackupPositioner {
   }
 
   private boolean propose(StorageReplica leader, long entry) {
-    if (!context.version().allowsNow(Feature.SCRUB)) {
-      return false;
-    }
     try {
       leader.scrub().proposeDigest(entry);
       return !leader.schema().isRetired();

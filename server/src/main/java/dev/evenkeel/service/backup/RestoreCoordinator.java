@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.DerivedState;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.RestoreState.Phase;
@@ -275,10 +274,6 @@ public final class RestoreCoordinator {
         }
         return false;
       }
-      if (!context.version().allowsNow(Feature.ARCHIVE_JOURNAL)) {
-        build(backup, moment);
-        return false;
-      }
     }
     return advance(table, backup, preloading(table));
   }
@@ -308,26 +303,6 @@ public final class RestoreCoordinator {
             < TimeUnit.MICROSECONDS.convert(RECENT)
         && moment.region().equals(context.archive().region())
         && !coverage().hasReached(backup.table().schema().partitioning(), moment);
-  }
-
-  /// Saves a table's earlier items as a backup, because the replicas of cluster version 2 can load
-  /// nothing else.
-  private void build(Backup backup, Backup.Moment moment) throws IOException {
-    BackupParts parts =
-        new BackupParts(
-            context,
-            backup,
-            random.nextInt(),
-            task::isStopped,
-            context.scheduler().pace(Work.RESTORE)::charge);
-    try (PointInTime archive = new PointInTime(context, moment)) {
-      archive.read(
-          backup.table().schema().partitioning(),
-          backup.covered().negate(),
-          context.stores(),
-          parts::write);
-    }
-    parts.flush();
   }
 
   private Preloading preloading(Table table) throws IOException {

@@ -1,7 +1,6 @@
 package dev.evenkeel.service.globaltable;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.SharedSettings;
@@ -35,7 +34,6 @@ public final class Definitions {
   /// Adds a replica in a paired region. A regional table becomes global, and gets a stream if it
   /// has none.
   public void add(Table table, String name, SharedSettings.Overrides overrides) {
-    region.version().require(Feature.GLOBAL_TABLES);
     @Nullable PairedRegion peer = region.client().pairing().find(name);
     if (peer == null) {
       throw ApiException.validation(
@@ -72,9 +70,6 @@ public final class Definitions {
             region
                 .client()
                 .call(peer, new PeerMessage.Probe(table.name(), others), PeerMessage.Done.class));
-    if (!table.derivedState().vectorIndexes().isEmpty()) {
-      requireVectorIndexes(name, peer.regionId());
-    }
     if (global != null) {
       propose(table, global, global.definition().plus(name, peer.regionId(), overrides));
       return;
@@ -147,22 +142,7 @@ public final class Definitions {
     if (!global.isSettled()) {
       throw inUse(table);
     }
-    if (next.settings().hasVectorIndex() && !global.definition().settings().hasVectorIndex()) {
-      global.peers().forEach(peer -> requireVectorIndexes(peer.region(), peer.regionId()));
-    }
     submit(table, global, next);
-  }
-
-  /// A peer's history is known only once both regions have the cluster version of vector indexes.
-  private void requireVectorIndexes(String name, String regionId) {
-    if (region.client().histories().of(regionId).read().isEmpty()) {
-      throw ApiException.validation(
-          "Cluster version "
-              + Feature.VECTOR_INDEXES.version()
-              + " is required in region "
-              + name
-              + " for vector indexes: upgrade it, then run 'evenkeel upgrade finalize' there");
-    }
   }
 
   /// Starts the refill of this fenced replica. It does not wait for the previous change, which

@@ -1,7 +1,6 @@
 package dev.evenkeel.service.globaltable;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.InternalTable;
@@ -177,7 +176,6 @@ final class Exchanges {
 
   /// @throws ApiException if this region cannot create a replica with the name
   void checkCreatable(String name) {
-    region.version().require(Feature.GLOBAL_TABLES);
     if (!TableSchema.isName(name) || InternalTable.isName(name)) {
       throw ApiException.validation("The table name is invalid or reserved: " + name);
     }

@@ -1,6 +1,5 @@
 package dev.evenkeel.service.globaltable;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.service.globaltable.peer.Fences;
@@ -53,8 +52,8 @@ record Fencing(RegionContext region, Fences fences, StatusStore statuses) {
 
   /// Returns the replica's fence after an exchange, or null if it is up to date.
   ///
-  /// A peer's floor reveals the copies that runs do not: those at cluster version 3, and those of a
-  /// running region. At cluster version 3, only the marked report stores the fence.
+  /// A peer's floor reveals the copies that runs do not: those of a running region. Data from
+  /// cluster version 3 has its fence only in the marked report.
   @Nullable Fence check(Table table, GlobalTable global, List<Exchanges.Result> results) {
     @Nullable Fence fence = fences.find(table.id());
     if (fence != null) {
@@ -70,15 +69,8 @@ record Fencing(RegionContext region, Fences fences, StatusStore statuses) {
     if (!isOvertaken && !own.isFenced()) {
       return null;
     }
-    if (!canRefill()) {
-      return new Fence(table.id(), Fence.UNKNOWN, 0);
-    }
     fence(List.of(table), region.history().run().micros());
     return fences.find(table.id());
-  }
-
-  boolean canRefill() {
-    return region.version().allows(Feature.REGION_HISTORY);
   }
 
   /// Accepts a regional table as it is, before it gets replicas again.

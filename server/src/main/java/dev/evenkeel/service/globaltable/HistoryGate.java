@@ -1,9 +1,7 @@
 package dev.evenkeel.service.globaltable;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.service.globaltable.peer.PairedRegion;
-import dev.evenkeel.service.globaltable.peer.PeerClient;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
 import java.io.IOException;
 import java.util.List;
@@ -13,7 +11,6 @@ import java.util.List;
 record HistoryGate(RegionContext region, Fencing fencing) {
   /// Serves [PeerMessage.Identify].
   PeerMessage identify(List<Long> witnessed) {
-    requireVersion();
     region.history().compare(witnessed, fencing::fenceAll);
     return new PeerMessage.Identified(region.history().runs());
   }
@@ -22,7 +19,6 @@ record HistoryGate(RegionContext region, Fencing fencing) {
   ///
   /// @throws ApiException unless the sending process belongs to the cluster at the peer's URL
   boolean admits(PairedRegion sender, PeerMessage.Stamped request) throws InterruptedException {
-    requireVersion();
     if (!witnessed(sender).contains(request.run()) && !callBack(sender).contains(request.run())) {
       throw ApiException.validation(
           region.self().region()
@@ -31,14 +27,6 @@ record HistoryGate(RegionContext region, Fencing fencing) {
               + "; to make its tables regional, run 'evenkeel replicas remove-lost' on the clone");
     }
     return region.history().isWitnessedBy(request.witnessed());
-  }
-
-  /// @throws ApiException if the peer is known to stamp its requests
-  void checkUnstamped(PairedRegion sender) {
-    if (!witnessed(sender).isEmpty()) {
-      // A process also sends such requests for a moment after a finalization.
-      throw ApiException.internal(PeerClient.olderCopy(sender.region()));
-    }
   }
 
   private List<Long> witnessed(PairedRegion sender) {
@@ -53,13 +41,6 @@ record HistoryGate(RegionContext region, Fencing fencing) {
           region.self().region()
               + " cannot call back to check that this cluster is not a clone: "
               + e.getMessage());
-    }
-  }
-
-  /// Fails with the same kind of error as release 0.3.0, which cannot decode the request.
-  private void requireVersion() {
-    if (!region.version().allowsNow(Feature.REGION_HISTORY)) {
-      throw ApiException.serialization(region.self().region() + " has cluster version 3");
     }
   }
 }

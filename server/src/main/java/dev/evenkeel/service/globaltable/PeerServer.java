@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.service.globaltable.peer.PairedRegion;
 import dev.evenkeel.service.globaltable.peer.Pairing;
+import dev.evenkeel.service.globaltable.peer.PeerClient;
 import dev.evenkeel.service.globaltable.peer.PeerCodec;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
 import java.io.IOException;
@@ -81,10 +82,7 @@ public final class PeerServer {
           gate.admits(sender, stamped)
               ? serve(sender, stamped.request())
               : new PeerMessage.Unidentified();
-      default -> {
-        gate.checkUnstamped(sender);
-        yield serve(sender, message);
-      }
+      default -> throw ApiException.validation(PeerClient.tooOld(sender.region()));
     };
   }
 

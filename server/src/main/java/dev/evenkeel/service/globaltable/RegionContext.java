@@ -2,7 +2,6 @@ package dev.evenkeel.service.globaltable;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.GlobalTable;
@@ -29,7 +28,6 @@ public record RegionContext(
     Clock time,
     Catalogue catalogue,
     CatalogueRefresher refresher,
-    ClusterVersion version,
     RequestRouter router,
     PeerClient client,
     NewTables newTables,

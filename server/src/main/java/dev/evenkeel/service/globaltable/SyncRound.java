@@ -126,21 +126,17 @@ final class SyncRound {
   /// @return false if the replica must wait
   private boolean requestRefill(Fences.Fence current) {
     ReplicaStatus before = statuses.read(table);
-    String need =
-        fencing.canRefill()
-            ? "; the refill needs a response from every region"
-            : "; the refill needs cluster version 4, see 'evenkeel upgrade finalize --help'";
     store(
         before,
         before.report().fenced(),
-        Fencing.problem(region.self().region()) + need,
+        Fencing.problem(region.self().region()) + "; the refill needs a response from every region",
         before.verification());
     boolean isLatest =
         results.stream()
             .allMatch(result ->
                 result.response() instanceof PeerMessage.State state
                     && state.global().definition().generation() <= definition.generation());
-    if (!isLatest || !fencing.canRefill()) {
+    if (!isLatest) {
       return false;
     }
     if (current.generation() == Fences.Fence.UNKNOWN) {

@@ -1,14 +1,11 @@
 package dev.evenkeel.service.index;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.IndexPosition;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.router.RequestRouter;
-import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
@@ -22,18 +19,15 @@ import org.jspecify.annotations.Nullable;
 final class IndexActivator {
   private final Catalogue catalogue;
   private final RequestRouter router;
-  private final ClusterVersion version;
   private final IndexDelays delays;
 
   /// The groups of the table partitions that are known to be backfilled.
   private final Set<Long> backfilled = new HashSet<>();
 
-  IndexActivator(
-      Catalogue catalogue, RequestRouter router, ClusterVersion version, IndexDelays delays) {
+  IndexActivator(Catalogue catalogue, RequestRouter router, IndexDelays delays) {
     this.delays = delays;
     this.catalogue = catalogue;
     this.router = router;
-    this.version = version;
   }
 
   /// Activates the index if all its partitions are backfilled. Blocks.
@@ -63,8 +57,8 @@ final class IndexActivator {
     }
   }
 
-  /// Whether every table partition is backfilled. Reads the stored positions, because other nodes
-  /// may lead some of the partitions.
+  /// Whether every table partition is backfilled. Reads the checkpoints, because other nodes may
+  /// lead some of the partitions.
   private boolean isBackfilled(Table table, GlobalIndex index) {
     for (Partition base : table.schema().partitioning().all()) {
       if (!backfilled.contains(base.group()) && !isBackfilled(base, index)) {
@@ -76,17 +70,9 @@ final class IndexActivator {
   }
 
   private boolean isBackfilled(Partition base, GlobalIndex index) {
-    if (version.allows(Feature.INDEX_CHECKPOINTS)) {
-      return covers(base.group(), Checkpoint.key(base.group(), index.id()), base);
-    }
-    return index.partitioning().groups().stream()
-        .allMatch(group -> covers(group, StoredKeys.indexPosition(group, base.group()), base));
-  }
-
-  /// Whether the position that a group stores under the key covers all items of a table partition.
-  private boolean covers(long group, byte[] key, Partition base) {
+    byte[] key = Checkpoint.key(base.group(), index.id());
     CompletableFuture<ReadOutcome> found = new CompletableFuture<>();
-    router.read(new Request.Read(group, key, true), found::complete);
+    router.read(new Request.Read(base.group(), key, true), found::complete);
     return found.join() instanceof ReadOutcome.Item(var item)
         && IndexPosition.of(item).isBackfilled(base);
   }

@@ -77,9 +77,6 @@ final class IndexFollower {
   /// A step is due once the table partition has applied more than this slot.
   private volatile long idleUpTo = -1;
 
-  /// Whether the last step was sparse; see [Targets].
-  private volatile boolean isSparse;
-
   /// Whether activation of the index in the catalogue is in progress or done.
   private volatile boolean activated;
 
@@ -189,10 +186,7 @@ final class IndexFollower {
 
   /// Whether a step should start. A step that is running checks this again when it ends.
   boolean hasWork() {
-    return !isStepping
-        && (!events.isEmpty()
-            || base.state().appliedSlot() > idleUpTo
-            || (!isSparse && propagator.maySkipPartitions()));
+    return !isStepping && (!events.isEmpty() || base.state().appliedSlot() > idleUpTo);
   }
 
   /// Starts a step if there is work. Must not be called concurrently.
@@ -208,7 +202,6 @@ final class IndexFollower {
       event.run();
     }
     Status before = status;
-    isSparse |= propagator.maySkipPartitions();
     try {
       work();
       failure = null;
@@ -234,7 +227,7 @@ final class IndexFollower {
     Session current = session == null ? resume() : session;
     session = current;
     Targets targets = current.targets;
-    targets.update(partitioning, isSparse, split);
+    targets.update(partitioning, split);
     for (Target target : targets.tracked()) {
       if (target.state == Target.State.PAUSED && now() - target.pausedUntil >= 0) {
         target.state = Target.State.READY;
@@ -254,10 +247,10 @@ final class IndexFollower {
       sendRound(current, due, applied, split == null);
     }
     IndexPosition floor = targets.isKnown() ? targets.floor() : null;
-    if (floor != null && isSparse && split == null) {
+    if (floor != null && split == null) {
       checkpoint(current.checkpoint, floor);
     }
-    IndexPosition resumesAt = isSparse ? current.checkpoint.position() : floor;
+    IndexPosition resumesAt = current.checkpoint.position();
     status =
         new Status(floor, resumesAt == null ? null : resumesAt.upTo(), targets.backlog(applied));
     scheduleNext(targets, applied);
@@ -307,8 +300,7 @@ final class IndexFollower {
     ChangePosition trimmed = ChangeRecords.trimmed(base.store(), base.group());
     Checkpoint checkpoint = new Checkpoint(base, index, trimmed, now());
     IndexPosition start = checkpoint.position();
-    isSparse |= start != null;
-    boolean probesAll = start == null && (!isSparse || isInherited() || isCheaperToProbe(trimmed));
+    boolean probesAll = start == null && (isInherited() || isCheaperToProbe(trimmed));
     return new Session(
         checkpoint,
         new Targets(
@@ -316,8 +308,7 @@ final class IndexFollower {
             base.partition(),
             partitioning,
             start == null ? new IndexPosition(trimmed, IndexPosition.START.filled()) : start,
-            probesAll,
-            options.positionLagMax()));
+            probesAll));
   }
 
   /// Whether the index followed this partition's split parent. If so, each index partition must

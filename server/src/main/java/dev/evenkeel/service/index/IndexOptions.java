@@ -9,18 +9,11 @@ import java.time.Duration;
 ///   item may exceed it
 /// @param backfillItemsMax maximum number of items per backfill page
 /// @param backlogMax approximate index lag, in changes, above which the table rejects writes
-/// @param positionLagMax how many slots a stored position may trail the actual progress while the
-///   cluster version has no checkpoints
 /// @param retryAfter delay before a failed batch is retried
 public record IndexOptions(
-    int recordsMax,
-    long bytesMax,
-    int backfillItemsMax,
-    long backlogMax,
-    long positionLagMax,
-    Duration retryAfter) {
+    int recordsMax, long bytesMax, int backfillItemsMax, long backlogMax, Duration retryAfter) {
   public static final IndexOptions DEFAULT =
-      new IndexOptions(2_000, 512L << 10, 250, 100_000, 10_000, Duration.ofMillis(50));
+      new IndexOptions(2_000, 512L << 10, 250, 100_000, Duration.ofMillis(50));
 
   /// A batch must fit in one log record, so `bytesMax` is limited to a small fraction of it. A
   /// batch holds both records and a page, and each entry's stored key repeats its key attributes at
@@ -34,7 +27,6 @@ public record IndexOptions(
         Math.min(bytesMax, logRecordBytesMax / LOG_RECORD_DIVISOR),
         backfillItemsMax,
         backlogMax,
-        positionLagMax,
         retryAfter);
   }
 }

@@ -1,7 +1,6 @@
 package dev.evenkeel.service.index;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.IndexBatch;
@@ -9,7 +8,6 @@ import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Partitioning;
@@ -88,7 +86,6 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   private final LocalNodes localNodes;
   private final RequestRouter router;
   private final Catalogue catalogue;
-  private final ClusterVersion version;
   private final BackPressure backPressure;
   private final IndexOptions options;
   private final IndexDelays delays;
@@ -127,7 +124,6 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
       LocalNodes localNodes,
       RequestRouter router,
       Catalogue catalogue,
-      ClusterVersion version,
       IndexOptions options,
       IndexDelays delays,
       Telemetry telemetry) {
@@ -137,7 +133,6 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
     this.localNodes = localNodes;
     this.router = router;
     this.catalogue = catalogue;
-    this.version = version;
     this.backPressure = new BackPressure(catalogue);
     this.options = options;
     this.propagation = BackgroundTask.onDemand("index-propagator", this::propagate);
@@ -213,11 +208,6 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   Partitioning partitioning(GlobalIndex index, Partitioning known) {
     Partitioning current = catalogue.partitioning(index.id());
     return current == null ? known : current;
-  }
-
-  /// Whether index partitions that have nothing to receive may be left out.
-  boolean maySkipPartitions() {
-    return version.allows(Feature.INDEX_CHECKPOINTS);
   }
 
   /// Whether every index has applied all changes of a split parent and moved on to its children.
@@ -442,7 +432,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   /// Activates a backfilled index in the catalogue, retrying in the background.
   private void activate(IndexFollower follower) {
     follower.setActivated(true);
-    IndexActivator activator = new IndexActivator(catalogue, router, version, delays);
+    IndexActivator activator = new IndexActivator(catalogue, router, delays);
     environment
         .tasks()
         .fork(

@@ -19,9 +19,6 @@ final class Target {
   /// changes and items in between do not affect this index partition.
   IndexPosition position;
 
-  /// The position that the index partition last reported.
-  IndexPosition stored = IndexPosition.START;
-
   /// Whether the index partition must report its position before it receives changes.
   boolean needsProbe;
 
@@ -41,7 +38,6 @@ final class Target {
 
   /// Records the position that the index partition has stored.
   void onStored(IndexPosition reported) {
-    stored = reported;
     // A later position replaces the known one entirely. Its sender may have had a lower backfill
     // cursor, and then skipped changes above that cursor.
     position = reported.upTo().compareTo(position.upTo()) > 0 ? reported : position.max(reported);

@@ -39,7 +39,6 @@ final class Targets {
 
   private final GlobalIndex index;
   private final Partition base;
-  private final long positionLagMax;
 
   /// The individually tracked index partitions, by group.
   private Map<Long, Target> tracked = new LinkedHashMap<>(0);
@@ -49,27 +48,20 @@ final class Targets {
 
   private Partitioning partitioning;
 
-  /// Whether an index partition that has nothing to receive may be left out. Otherwise every index
-  /// partition is tracked and stores a recent position, as cluster version 2 requires.
-  private boolean isSparse;
-
   /// The table partition's split, or null.
   private @Nullable SplitRecord split;
 
   /// @param start a position up to which nothing remains to be sent to any index partition
-  /// @param probesAll whether every index partition must first report its position; required unless
-  ///   the targets are sparse from the start
+  /// @param probesAll whether every index partition must first report its position
   Targets(
       GlobalIndex index,
       Partition base,
       Partitioning partitioning,
       IndexPosition start,
-      boolean probesAll,
-      long positionLagMax) {
+      boolean probesAll) {
     this.index = index;
     this.base = base;
     this.partitioning = partitioning;
-    this.positionLagMax = positionLagMax;
     this.rest = new Target(Partition.whole(index.id()), start, false);
     if (probesAll) {
       trackAll(true);
@@ -78,8 +70,7 @@ final class Targets {
 
   /// Adapts to the current state of the cluster. Call this before planning a round.
   @SuppressWarnings("ReferenceEquality")
-  void update(Partitioning current, boolean mayBeSparse, @Nullable SplitRecord splitRecord) {
-    isSparse |= mayBeSparse;
+  void update(Partitioning current, @Nullable SplitRecord splitRecord) {
     split = splitRecord;
     if (current != partitioning) {
       repartition(current);
@@ -104,10 +95,9 @@ final class Targets {
     for (Target parent : List.copyOf(tracked.values())) {
       if (!current.has(parent.partition.group())) {
         tracked.remove(parent.partition.group());
-        boolean needsProbe = parent.needsProbe || !isSparse;
         for (Partition child : current.all()) {
           if (PartitionKeys.overlap(parent.partition, child)) {
-            tracked.put(child.group(), new Target(child, parent.position, needsProbe));
+            tracked.put(child.group(), new Target(child, parent.position, parent.needsProbe));
           }
         }
       }
@@ -133,7 +123,7 @@ final class Targets {
 
   /// Stops tracking the index partitions that are level with the rest.
   void compact() {
-    if (!isSparse || split != null || tracked.isEmpty()) {
+    if (split != null || tracked.isEmpty()) {
       return;
     }
     if (!hasRest()) {
@@ -254,11 +244,9 @@ final class Targets {
               ? batch.to().upTo().slot()
               : share.records.getFirst().position().slot() - 1;
       target.backlog = Math.max(0, applied - pending);
-      if (mustSend(target, share, batch)) {
+      if (mustSend(share, batch)) {
         target.state = Target.State.BUSY;
-        // Nodes of cluster version 2 accept a batch only at the exact stored position.
-        IndexBatch sent = isSparse ? batch : batch.startingAt(target.stored);
-        deliveries.add(new Delivery(target, sent, share.records));
+        deliveries.add(new Delivery(target, batch, share.records));
       } else {
         target.position = batch.to();
       }
@@ -325,15 +313,9 @@ final class Targets {
     return batch.last(end, split.children().stream().map(Partition::group).toList());
   }
 
-  private boolean mustSend(Target target, Share share, IndexBatch batch) {
+  private static boolean mustSend(Share share, IndexBatch batch) {
     // A change to an item that is not backfilled yet changes no entry. It is sent nevertheless, so
     // that the index partition rejects a former leader's page with the old item.
-    if (!share.records.isEmpty() || !share.items.isEmpty() || !batch.children().isEmpty()) {
-      return true;
-    }
-    // Without a checkpoint, a new leader resumes from the stored positions.
-    return !isSparse
-        && (!batch.to().filled().equals(target.stored.filled())
-            || batch.to().upTo().slot() - target.stored.upTo().slot() >= positionLagMax);
+    return !share.records.isEmpty() || !share.items.isEmpty() || !batch.children().isEmpty();
   }
 }

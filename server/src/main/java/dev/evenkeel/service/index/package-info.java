@@ -48,8 +48,6 @@
 /// - The table partition has been split. Each index partition must finish the parent before it
 ///   follows the children.
 /// - There is no checkpoint yet, and reading the table partition would cost more.
-/// - The cluster version has no checkpoints. Release 0.2.0 needs a recent position for every pair
-///   of table and index partitions.
 ///
 /// Index reads are eventually consistent, except in a single-process region. There,
 /// [IndexReadBarrier] delays each read until the index has everything committed before the read

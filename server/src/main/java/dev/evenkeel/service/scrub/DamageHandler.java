@@ -101,20 +101,19 @@ final class DamageHandler {
   }
 
   private boolean isSafe(int node) {
-    if (context.isEnabled()
-        && !context
-            .store()
-            .claim(
-                node,
-                context.nowMillis(),
-                context.options().catchUpTimeout().multipliedBy(CLAIM_TIMEOUTS))) {
+    if (!context
+        .store()
+        .claim(
+            node,
+            context.nowMillis(),
+            context.options().catchUpTimeout().multipliedBy(CLAIM_TIMEOUTS))) {
       return false;
     }
     HealthVerdict verdict = verdicts.get();
     boolean isSafe =
         verdict.state() != HealthVerdict.State.UNKNOWN
             && !verdict.indispensable().containsKey(node);
-    if (!isSafe && context.isEnabled()) {
+    if (!isSafe) {
       context.store().release(node);
     }
     return isSafe;
@@ -154,9 +153,7 @@ final class DamageHandler {
           number(index),
           "node " + number(index) + " had damaged files: " + result,
           List.of());
-      if (context.isEnabled()) {
-        context.store().release(number(index));
-      }
+      context.store().release(number(index));
       unreported.remove(index);
     }
   }

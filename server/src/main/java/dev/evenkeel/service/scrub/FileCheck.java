@@ -76,9 +76,6 @@ final class FileCheck {
   }
 
   private void runOnce() throws IOException {
-    if (!context.isEnabled()) {
-      return;
-    }
     FilePass now = pass == null ? resume() : pass;
     ScrubRun request = context.store().request().cached();
     if (isOpen(request, now)) {

@@ -122,20 +122,18 @@ final class Findings {
         "scrub: " + message);
     context.telemetry().probes().hit("scrub.found");
     Objects.requireNonNull(counters.get(kind)).increment();
-    if (context.isEnabled()) {
-      context
-          .store()
-          .add(
-              new ScrubFinding(
-                  kind,
-                  state,
-                  table,
-                  group,
-                  node,
-                  context.nowMillis(),
-                  shorten(message, MESSAGE_CHARS_MAX),
-                  keys.stream().limit(KEYS_MAX).map(key -> shorten(key, KEY_CHARS_MAX)).toList()));
-    }
+    context
+        .store()
+        .add(
+            new ScrubFinding(
+                kind,
+                state,
+                table,
+                group,
+                node,
+                context.nowMillis(),
+                shorten(message, MESSAGE_CHARS_MAX),
+                keys.stream().limit(KEYS_MAX).map(key -> shorten(key, KEY_CHARS_MAX)).toList()));
   }
 
   private static String shorten(String text, int charsMax) {

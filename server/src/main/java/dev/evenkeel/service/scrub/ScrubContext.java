@@ -2,13 +2,11 @@ package dev.evenkeel.service.scrub;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.router.ReplicaLocator;
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Environment;
@@ -36,7 +34,6 @@ public record ScrubContext(
     Zones zones,
     ReplicaLocator replicas,
     Catalogue catalogue,
-    ClusterVersion version,
     ScrubStore store,
     BackupStore backups,
     Propagator propagator,
@@ -44,10 +41,6 @@ public record ScrubContext(
   /// Returns the current options, which follow the cluster settings.
   ScrubOptions options() {
     return liveOptions.get();
-  }
-
-  boolean isEnabled() {
-    return version.allows(Feature.SCRUB);
   }
 
   /// Waits while the jobs are paused, unless there is something to repair.

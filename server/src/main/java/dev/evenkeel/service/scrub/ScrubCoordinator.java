@@ -92,7 +92,7 @@ final class ScrubCoordinator {
   }
 
   private void runOnce() throws IOException {
-    if (!context.isEnabled() || isOff()) {
+    if (isOff()) {
       return;
     }
     if (isScheduled && isCycleDue(record.cached())) {

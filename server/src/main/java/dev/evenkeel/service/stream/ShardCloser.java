@@ -1,12 +1,10 @@
 package dev.evenkeel.service.stream;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
 import java.util.concurrent.CompletableFuture;
@@ -14,12 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Closes a table's open shards at once, wherever its partitions are led. Meant for tests, which
 /// cannot wait for the [ShardRollover].
-public record ShardCloser(StreamReader reader, RequestRouter router, ClusterVersion version) {
+public record ShardCloser(StreamReader reader, RequestRouter router) {
   /// Returns the number of shards that were open. Later writes go to their children. Blocks.
   ///
   /// @throws ApiException if the table has no enabled stream, or a partition is unavailable
   public int close(Table table) {
-    version.require(Feature.SHARD_ROLLOVER);
     @Nullable StreamSettings settings = table.derivedState().streams().current();
     if (settings == null) {
       throw ApiException.validation("Table " + table.name() + " has no enabled stream");

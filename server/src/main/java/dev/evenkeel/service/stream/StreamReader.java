@@ -3,7 +3,6 @@ package dev.evenkeel.service.stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
@@ -489,19 +488,16 @@ public final class StreamReader {
 
   /// Returns a record's ID, which is the same for every read. See the package documentation.
   public String eventId(Records page, ChangeRecord record) {
-    return catalogue.version().hasUniqueEventId(commitMillis(record))
-        ? eventUuid(page, record).toString().replace("-", "")
-        : localEventId(page, record);
+    return eventUuid(page, record).toString().replace("-", "");
   }
 
   /// Returns a record's globally unique ID.
   public UUID eventUuid(Records page, ChangeRecord record) {
-    ClusterVersion.State version = catalogue.version();
     String global =
         page.stream.table().identity().uuid()
             + page.stream.settings().label()
-            + localEventId(page, record);
-    global += details(version, record);
+            + localEventId(page, record)
+            + details(record);
     return UUID.nameUUIDFromBytes(global.getBytes(UTF_8));
   }
 
@@ -513,14 +509,15 @@ public final class StreamReader {
 
   /// Tells apart the changes that copies of a partition have at the same position. Their commit
   /// times can be equal too, if a clock was ahead when the copy was made.
-  private static String details(ClusterVersion.State version, ChangeRecord record) {
-    if (!version.hasDatedEventId(commitMillis(record))) {
-      return "";
-    }
-    String dated = "/" + record.commitMicros() + "/" + checksum(record.after());
-    return version.hasWholeEventId(commitMillis(record))
-        ? dated + "/" + checksum(record.before()) + "/" + record.byService()
-        : dated;
+  private static String details(ChangeRecord record) {
+    return "/"
+        + record.commitMicros()
+        + "/"
+        + checksum(record.after())
+        + "/"
+        + checksum(record.before())
+        + "/"
+        + record.byService();
   }
 
   private static long checksum(@Nullable BinaryItem item) {

@@ -11,14 +11,11 @@
 ///                   ‖ CRC-32 of partition ‖ "/" ‖ label (8 hex digits)
 /// sequence number = "2" ‖ slot (19 digits) ‖ number within the entry (7) ‖ "1", or "0" for the
 ///                   place before that record ‖ partition (10). Shards from before
-///                   `Feature.SHARD_ROLLOVER` keep "1" ‖ slot (19) ‖ number within the entry (10).
+///                   cluster version 6 keep "1" ‖ slot (19) ‖ number within the entry (10).
 /// local event ID  = hex(group (8) ‖ slot (8) ‖ number (4))
 /// event ID        = hex(version 3 UUID of TableId ‖ label ‖ local event ID ‖ "/" ‖
 ///                   commit time (decimal µs) ‖ "/" ‖ decimal CRC-32C of the new item ‖ "/" ‖
-///                   that of the old item ‖ "/" ‖ "true" for an expiry, or "false"). Records from
-///                   before `Feature.WHOLE_EVENT_IDS` omit the last two fields, those from before
-///                   `Feature.DATED_EVENT_IDS` omit the last four, and those from before
-///                   `Feature.UNIQUE_EVENT_IDS` have the local event ID.
+///                   that of the old item ‖ "/" ‖ "true" for an expiry, or "false")
 /// iterator        = stream ARN ‖ "|" ‖ shard id ‖ "|" ‖
 ///                   base64url(version (1: 0x01) ‖ slot (8) ‖ number (4) ‖ issued (8: epoch ms)
 ///                             ‖ CRC-32 of everything before, including the strings (4))

@@ -219,9 +219,7 @@ public final class Coordinator {
   /// an error that clients do not retry.
   private @Nullable WriteResult resolveDuplicate(LedgerEntry other, Work work, TokenScope scope) {
     if (other.state() != State.CANCELED
-        && !scope.matches(other.digest(), TransactionCodec.digest(work.actions), work.actions)
-        && !scope.matches(
-            other.digest(), TransactionCodec.expandedDigest(work.actions), work.actions)) {
+        && !scope.matches(other.digest(), TransactionCodec.digest(work.actions), work.actions)) {
       return new WriteResult.Mismatch();
     }
     long age = environment.clock().wallMillis() - other.transaction().id().startedMillis();

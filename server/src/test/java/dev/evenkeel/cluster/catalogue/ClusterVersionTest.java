@@ -15,41 +15,24 @@ class ClusterVersionTest {
 
   @Test
   void aFeatureIsRejectedUntilFinalizationHasCompleted() {
-    version.raise(new State(2, 3));
-    assertThatThrownBy(() -> version.require(Feature.CLUSTER_IDENTITY))
+    version.raise(new State(Feature.OLDEST, Feature.NEWEST));
+    assertThatThrownBy(() -> version.require(Feature.WHOLE_BACKUPS))
         .isInstanceOf(ApiException.class)
         .hasMessageContaining("evenkeel upgrade finalize");
   }
 
   @Test
   void aLaggingProcessAcceptsAFeatureRightAfterFinalization() {
-    new ClusterVersion(items).raise(new State(3, 3));
-    assertThat(version.allows(Feature.CLUSTER_IDENTITY)).isFalse();
-    version.require(Feature.CLUSTER_IDENTITY);
-    assertThat(version.allows(Feature.CLUSTER_IDENTITY)).isTrue();
+    new ClusterVersion(items).raise(State.at(Feature.NEWEST));
+    assertThat(version.allows(Feature.WHOLE_BACKUPS)).isFalse();
+    version.require(Feature.WHOLE_BACKUPS);
+    assertThat(version.allows(Feature.WHOLE_BACKUPS)).isTrue();
   }
 
   @Test
   void neverFalls() {
-    new ClusterVersion(items).raise(new State(3, 3));
-    assertThat(version.raise(new State(2, 3))).isEqualTo(new State(3, 3));
-  }
-
-  @Test
-  void skippingAVersionKeepsTheIdsOfEarlierStreamRecords() {
-    State raised = version.raise(version.raise(new State(2, 4)).completed(1_000));
-    assertThat(raised).isEqualTo(new State(4, 4, 601_000, 601_000, 0));
-  }
-
-  @Test
-  void aLaterFinalizationDoesNotChangeEventIds() {
-    version.raise(new State(2, 3).completed(1_000));
-    State raised = version.raise(version.raise(new State(3, 4)).completed(9_000_000));
-    assertThat(raised).isEqualTo(new State(4, 4, 601_000, 9_600_000, 0));
-  }
-
-  @Test
-  void everyFeatureBelongsToASupportedVersion() {
-    assertThat(Feature.values()).allMatch(feature -> feature.isIn(Feature.NEWEST));
+    new ClusterVersion(items).raise(State.at(Feature.NEWEST));
+    assertThat(version.raise(new State(Feature.OLDEST, Feature.NEWEST)))
+        .isEqualTo(State.at(Feature.NEWEST));
   }
 }

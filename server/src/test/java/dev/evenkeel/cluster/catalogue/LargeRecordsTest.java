@@ -38,10 +38,6 @@ class LargeRecordsTest {
     catalogue.create(Tables.rich(2, "abc", Table.Status.ACTIVE));
   }
 
-  private void finalizeUpgrade() {
-    new ClusterVersion(items).raise(new ClusterVersion.State(3, 3));
-  }
-
   /// Splits the last partition at a key of 2 KB, and settles two of three splits.
   private Table split(Catalogue writer, int count) {
     for (int i = 0; i < count; i++) {
@@ -56,6 +52,19 @@ class LargeRecordsTest {
       }
     }
     return writer.named("abc");
+  }
+
+  /// Leaves a record whose next write creates its first page.
+  private Table fillFirstPage() {
+    split(catalogue, PagedRecords.PAGE_ELEMENTS - 1);
+    long first = nextGroup += Split.CHILDREN;
+    Bytes at = new Bytes(ByteBuffer.allocate(2_048).putLong(first).array());
+    change(
+        catalogue,
+        now -> now.plus(new Split(now.groups().getLast(), at, first, 1, Split.State.PLANNED)));
+    change(catalogue, now -> now.change(first, split -> split.doneAt(first)));
+    assertThat(pages()).isEmpty();
+    return catalogue.named("abc");
   }
 
   private static void change(Catalogue writer, UnaryOperator<Partitioning> change) {
@@ -80,7 +89,6 @@ class LargeRecordsTest {
 
   @Test
   void everyItemStaysSmall() {
-    finalizeUpgrade();
     Table table = split(catalogue, 250);
     Backup backup = backUp(table, table.schema().partitioning().all().reversed());
 
@@ -94,7 +102,6 @@ class LargeRecordsTest {
 
   @Test
   void aBackupOutlivesItsTableAndNeitherLeavesPages() {
-    finalizeUpgrade();
     Table table = split(catalogue, 40);
     Backup backup = backUp(table, table.schema().partitioning().all());
     catalogue.remove(table);
@@ -106,7 +113,6 @@ class LargeRecordsTest {
 
   @Test
   void aPagedSplitCanStillBeSettled() {
-    finalizeUpgrade();
     Partitioning before = split(catalogue, 40).schema().partitioning();
     before
         .splits()
@@ -118,29 +124,11 @@ class LargeRecordsTest {
     assertThat(Catalogue.open(items).named("abc").schema().partitioning().retained()).isEmpty();
   }
 
-  @Test
-  void recordsOfThePreviousVersionMigrateWithTheirNextWrite() {
-    Table table = split(catalogue, 40);
-    List<Partition> partitions = table.schema().partitioning().all();
-    backUp(table, partitions.subList(0, 35));
-    assertThat(pages()).isEmpty();
-
-    finalizeUpgrade();
-    Backup backup = backUp(table, partitions.subList(35, 41));
-    Table after = split(catalogue, 1);
-
-    assertThat(pages()).hasSize(6);
-    assertThat(new BackupStore(items).all()).containsExactly(backup);
-    assertThat(backup.state()).isEqualTo(Backup.State.AVAILABLE);
-    assertThat(Catalogue.open(items).named("abc")).isEqualTo(after);
-  }
-
-  /// The migration takes four writes: the pages' ID, two pages and the table's item.
+  /// The first page takes three writes: the pages' ID, the page and the table's item.
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 2, 3})
-  void theMigrationSurvivesACrashAfterAnyWrite(int writes) {
-    Table table = split(catalogue, 40);
-    finalizeUpgrade();
+  @ValueSource(ints = {0, 1, 2})
+  void pagingSurvivesACrashAfterAnyWrite(int writes) {
+    Table table = fillFirstPage();
     crashAfter(writes);
     assertThatThrownBy(() -> catalogue.change("abc", now -> now.with(Table.Status.UPDATING)))
         .isInstanceOf(ApiException.class);
@@ -157,9 +145,8 @@ class LargeRecordsTest {
 
   @Test
   void pagesThatACrashLeftAreDeletedAfterADay() {
-    split(catalogue, 40);
-    finalizeUpgrade();
-    crashAfter(2);
+    fillFirstPage();
+    crashAfter(1);
     assertThatThrownBy(() -> split(catalogue, 1)).isInstanceOf(ApiException.class);
     List<String> orphans = pages();
     Table table = split(Catalogue.open(items), 1);
@@ -179,7 +166,6 @@ class LargeRecordsTest {
   @Test
   void aWriterWhosePagesWereDeletedDuringAStallFails() {
     Table table = split(catalogue, 40);
-    finalizeUpgrade();
     // Stalls between its two pages.
     items.interfere(() ->
         items.interfere(() ->
@@ -188,8 +174,8 @@ class LargeRecordsTest {
               cleanUpAfter(Duration.ofHours(25));
             })));
 
-    assertThatThrownBy(() -> split(catalogue, 1)).hasMessageContaining("a page is missing");
-    assertThat(Catalogue.open(items).named("abc")).isEqualTo(table);
+    assertThatThrownBy(() -> backUp(table, List.of())).hasMessageContaining("a page is missing");
+    assertThat(backups.all()).isEmpty();
   }
 
   private void crashAfter(int writes) {
@@ -200,23 +186,11 @@ class LargeRecordsTest {
   void aStaleWriterNeitherLosesSplitsNorLeavesPages() {
     split(catalogue, 20);
     Catalogue stale = Catalogue.open(items);
-    finalizeUpgrade();
     split(catalogue, 20);
     Table table = split(stale, 1);
     assertThat(table.schema().partitioning().count()).isEqualTo(42);
     assertThat(Catalogue.open(items).named("abc")).isEqualTo(table);
     assertThat(pages()).hasSize(2);
-  }
-
-  @Test
-  void whatWouldOutgrowAnItemIsRejectedUntilFinalization() {
-    Table table = split(catalogue, 150);
-    assertThatThrownBy(() -> catalogue.checkRoomForSplit(table))
-        .hasMessageContaining("upgrade finalize");
-    assertThatThrownBy(() -> backups.checkSize(table)).hasMessageContaining("upgrade finalize");
-    finalizeUpgrade();
-    catalogue.checkRoomForSplit(table);
-    backups.checkSize(table);
   }
 
   @Test
@@ -234,7 +208,6 @@ class LargeRecordsTest {
     Tombstones tombstones = new Tombstones(items);
     List<Long> dropped = LongStream.range(1, 100_000).map(i -> 2 * i).boxed().toList();
     tombstones.add(dropped.subList(0, 30_000));
-    finalizeUpgrade();
     new Tombstones(items).add(dropped.subList(30_000, dropped.size()));
 
     assertThat(items.all()).allMatch(item -> item.size() < ITEM_BYTES_MAX);

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 /// Tests how the handshake keeps clusters apart, and how a new process joins one.
 class ClusterIdentityTest {
   private static final long SETTLE_NANOS = 10_000_000_000L;
-  private static final ClusterIdentity RED = new ClusterIdentity(Stage.MEMBER, "red", 3);
-  private static final ClusterIdentity BLUE = new ClusterIdentity(Stage.MEMBER, "blue", 3);
+  private static final ClusterIdentity RED = new ClusterIdentity(Stage.MEMBER, "red", 6);
+  private static final ClusterIdentity BLUE = new ClusterIdentity(Stage.MEMBER, "blue", 6);
 
   private final SimulatedWorld world = new SimulatedWorld(7);
   private final List<ClusterIdentity> saved = new ArrayList<>();
@@ -30,8 +30,8 @@ class ClusterIdentityTest {
 
   @Test
   void twoClustersRejectEachOther() throws IOException {
-    Started one = start(1, RED, 6, false);
-    Started two = start(2, BLUE, 6, false);
+    Started one = start(1, RED, 7, false);
+    Started two = start(2, BLUE, 7, false);
     boolean[] isClaimed = new boolean[1];
     one.affiliation.onClaimed(() -> isClaimed[0] = true);
     world.advance(SETTLE_NANOS);
@@ -45,9 +45,9 @@ class ClusterIdentityTest {
 
   @Test
   void aNewNodeJoinsOnlyOneOfTwoClusters() throws IOException {
-    Started fresh = start(1, ClusterIdentity.NEW, 6, false);
-    start(2, RED, 6, false);
-    start(3, BLUE, 6, false);
+    Started fresh = start(1, ClusterIdentity.NEW, 7, false);
+    start(2, RED, 7, false);
+    start(3, BLUE, 7, false);
     world.advance(SETTLE_NANOS);
     assertThat(saved).containsExactly(fresh.affiliation.identity()).isSubsetOf(RED, BLUE);
     assertThat(fresh.peers()).containsExactly(saved.contains(RED) ? 2 : 3);
@@ -55,8 +55,8 @@ class ClusterIdentityTest {
 
   @Test
   void aRouterNeverMakesANewNodeJoin() throws IOException {
-    Started fresh = start(1, ClusterIdentity.NEW, 6, false);
-    Started router = start(4, RED, 6, true);
+    Started fresh = start(1, ClusterIdentity.NEW, 7, false);
+    Started router = start(4, RED, 7, true);
     world.advance(SETTLE_NANOS);
     assertThat(fresh.affiliation.identity()).isEqualTo(ClusterIdentity.NEW);
     assertThat(router.rejections()).singleElement().asString().contains("has not joined");
@@ -64,11 +64,11 @@ class ClusterIdentityTest {
 
   @Test
   void connectedNewNodesLearnTheIdWhenOneOfThemBootstraps() throws IOException {
-    Started founder = start(1, ClusterIdentity.NEW, 6, false);
-    Started other = start(2, ClusterIdentity.NEW, 6, false);
-    Started router = start(4, ClusterIdentity.NEW, 6, true);
+    Started founder = start(1, ClusterIdentity.NEW, 7, false);
+    Started other = start(2, ClusterIdentity.NEW, 7, false);
+    Started router = start(4, ClusterIdentity.NEW, 7, true);
     world.advance(SETTLE_NANOS);
-    ClusterIdentity cluster = new ClusterIdentity(Stage.BOOTSTRAPPING, "red", 3);
+    ClusterIdentity cluster = new ClusterIdentity(Stage.BOOTSTRAPPING, "red", 6);
     founder.affiliation.join(cluster);
     assertThat(founder.peers()).isEmpty();
     world.advance(SETTLE_NANOS);
@@ -79,22 +79,22 @@ class ClusterIdentityTest {
 
   @Test
   void requiringAVersionDisconnectsOnlyOlderPeers() throws IOException {
-    Started one = start(1, new ClusterIdentity(Stage.MEMBER, "red", 2), 6, false);
-    start(2, new ClusterIdentity(Stage.MEMBER, "red", 2), 6, false);
-    Started older = start(3, new ClusterIdentity(Stage.MEMBER, "red", 2), 5, false);
+    Started one = start(1, new ClusterIdentity(Stage.MEMBER, "red", 6), 7, false);
+    start(2, new ClusterIdentity(Stage.MEMBER, "red", 6), 7, false);
+    Started older = start(3, new ClusterIdentity(Stage.MEMBER, "red", 6), 6, false);
     world.advance(SETTLE_NANOS);
     assertThat(one.peers()).containsExactly(2, 3);
-    one.affiliation.require(6);
+    one.affiliation.require(7);
     assertThat(one.peers()).containsExactly(2);
     world.advance(SETTLE_NANOS);
     assertThat(one.peers()).containsExactly(2);
-    assertThat(older.rejections()).anyMatch(message -> message.contains("cluster version 6"));
+    assertThat(older.rejections()).anyMatch(message -> message.contains("cluster version 7"));
   }
 
   @Test
   void aFinalizedClusterRejectsDataWithoutAnId() throws IOException {
-    Started member = start(1, RED, 6, false);
-    Started foreign = start(2, ClusterIdentity.UNIDENTIFIED, 6, false);
+    Started member = start(1, RED.requiring(7), 7, false);
+    Started foreign = start(2, ClusterIdentity.UNIDENTIFIED, 7, false);
     world.advance(SETTLE_NANOS);
     assertThat(member.peers()).isEmpty();
     assertThat(foreign.rejections()).anyMatch(message -> message.contains("without a cluster ID"));
@@ -102,8 +102,8 @@ class ClusterIdentityTest {
 
   @Test
   void aRouterCannotTakeTheNumberOfAStorageNode() throws IOException {
-    Started member = start(1, RED, 6, false);
-    Started router = start(2, RED, 6, true);
+    Started member = start(1, RED, 7, false);
+    Started router = start(2, RED, 7, true);
     world.advance(SETTLE_NANOS);
     assertThat(member.peers()).isEmpty();
     assertThat(router.rejections()).anyMatch(message -> message.contains("of a storage node"));

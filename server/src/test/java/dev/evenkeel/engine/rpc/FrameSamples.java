@@ -21,7 +21,7 @@ public final class FrameSamples {
       case HELLO -> {
         Hello hello = Hello.decode(in);
         // The short hello of release 0.2.0 is only read, in order to reject its sender.
-        yield hello.versionMax() == Feature.OLDEST
+        yield hello.versionMax() == Feature.UNRECORDED
             ? new Decoded(List.of(frame.kind(), frame.id(), hello))
             : decoded(frame, bytes, hello, hello::encode);
       }

@@ -45,20 +45,19 @@ class HandshakeTest {
         "cluster versions 2 to " + Feature.NEWEST);
   }
 
+  /// The last case is the previous release, in a cluster that was not finalized.
   @ParameterizedTest
-  @CsvSource({"1, 2", "1, 4", "2, 2", "2, 4"})
-  void rejectsReleaseBeforeThePreviousOne(int oldNode, int version) throws IOException {
+  @CsvSource({"1, 2, 2", "2, 2, 4", "1, 5, 5", "2, 5, 6"})
+  void doesNotStartBesideAnOlderClusterVersion(int oldNode, int min, int max) throws IOException {
     long[] identities = {ONE, TWO};
-    TestNode old = start(oldNode, Hellos.ofRelease(identities[oldNode - 1], 1, 1, 1, version));
-    TestNode current = start(3 - oldNode, hello("here", identities[2 - oldNode], 1, 2));
-    assertBothReport(
-        old, current, Reason.UNKNOWN_VERSION, "release before 0.5.0", "one release at a time");
-    world.await(() ->
-        current.messenger.unreachablePeers().stream()
-            .anyMatch(peer -> peer.cause().message().contains("one release at a time")));
+    TestNode old = start(oldNode, Hellos.ofRelease(identities[oldNode - 1], 1, 1, min, max));
+    TestNode current =
+        start(3 - oldNode, Hellos.ofRelease(identities[2 - oldNode], 1, 2, min, Feature.NEWEST));
+
+    world.await(() -> current.rejections.stream().anyMatch(HandshakeRejection::isBesideOldVersion));
+
+    assertBothReport(old, current, Reason.OLD_VERSION, "run 'evenkeel upgrade finalize' first");
     assertThat(current.events).isEmpty();
-    // The old releases would replace what follows a colon.
-    assertThat(old.rejections).noneMatch(rejection -> rejection.message().contains(": "));
   }
 
   @Test

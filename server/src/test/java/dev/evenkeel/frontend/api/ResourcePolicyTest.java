@@ -1,7 +1,10 @@
 package dev.evenkeel.frontend.api;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.model.ResourcePolicy;
+import dev.evenkeel.frontend.iam.PolicyWarnings;
 import dev.evenkeel.kit.NewTable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -172,13 +175,22 @@ final class ResourcePolicyTest {
     assertThat(shown()).contains(DENIES_SCANS);
   }
 
-  /// The policy would not be enforced, although the user would rely on it.
   @Test
-  void rejectsPolicyThatCannotBeEnforcedYetIfAccessKeysAreInUse() {
+  void aPolicyOfClusterVersion2HasNoEffectUntilItIsPutAgain() {
     tables.create("abc");
-    tables.requiresAccessKey = true;
-    assertThat(tables.rejection("PutResourcePolicy", request(DENIES_SCANS, "")))
-        .contains("evenkeel upgrade finalize");
-    assertThat(tables.rejection("GetResourcePolicy", request("", ""))).isEqualTo(NOT_FOUND + ARN);
+    tables.call("PutResourcePolicy", request(DENIES_SCANS, ""));
+    tables.catalogue.change(
+        "abc",
+        table ->
+            table.withPolicy(
+                new ResourcePolicy(requireNonNull(table.policy()).document(), 1, null)));
+    assertThat(PolicyWarnings.of(tables.catalogue))
+        .singleElement()
+        .asString()
+        .contains("no effect");
+
+    tables.call("PutResourcePolicy", request(DENIES_SCANS, ""));
+
+    assertThat(requireNonNull(tables.catalogue.named("abc").policy()).isEnforced()).isTrue();
   }
 }

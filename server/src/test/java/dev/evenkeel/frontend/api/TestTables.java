@@ -37,9 +37,6 @@ public final class TestTables {
   public final Catalogue catalogue = Catalogue.open(items);
   public final List<Throwable> faults = new ArrayList<>();
 
-  /// Whether access keys are required.
-  boolean requiresAccessKey;
-
   final ClusterVersion version = new ClusterVersion(items);
   final Authorizer authorizer =
       new Authorizer(
@@ -83,8 +80,8 @@ public final class TestTables {
       Stream.of(
               TableOperations.of(
                   service,
-                  new TableOperations.Endpoint(() -> "127.0.0.1:8000", () -> requiresAccessKey),
-                  new PolicyRules(() -> requiresAccessKey, version, authorizer),
+                  new TableOperations.Endpoint(() -> "127.0.0.1:8000", () -> false),
+                  new PolicyRules(authorizer),
                   new NoPeers(),
                   false),
               BackupOperations.of(service, null))

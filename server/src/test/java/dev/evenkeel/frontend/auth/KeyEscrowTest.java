@@ -23,7 +23,6 @@ class KeyEscrowTest {
 
   private KeyEscrow escrow(AccessKeys keys, ObjectStore bucket, EncryptionKeys file) {
     EncryptedStore store = new EncryptedStore(bucket, () -> file, RealEnvironment.CLOCK);
-    store.beginWhen(() -> true);
     return new KeyEscrow(keys, store);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.control.startup.StartDecision;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import java.io.IOException;
@@ -69,7 +70,7 @@ class RecoveryFilesTest {
       assertThat(home.resolve("log")).doesNotExist();
       assertThat(files.quarantined()).isEmpty();
       assertThat(directory.affiliation(true).identity())
-          .isEqualTo(new ClusterIdentity(ClusterIdentity.Stage.MEMBER, "abr1pcd", 4));
+          .isEqualTo(new ClusterIdentity(ClusterIdentity.Stage.MEMBER, "abr1pcd", Feature.OLDEST));
     }
   }
 

@@ -32,7 +32,6 @@ class EncryptedStoreTest {
 
   private EncryptedStore process(EncryptionKeys keys) {
     EncryptedStore store = new EncryptedStore(stored, () -> keys, RealEnvironment.CLOCK);
-    store.beginWhen(() -> true);
     return store;
   }
 
@@ -49,16 +48,6 @@ class EncryptedStoreTest {
       assertThat(process(upTo(2)).get(NAME + key)).isEqualTo(SECRET);
     }
     assertThat(new String(raw(NAME + 1), UTF_8)).doesNotContain("secret");
-  }
-
-  @Test
-  void nothingIsEncryptedBeforeTheUpgradeIsFinalized() throws IOException {
-    EncryptedStore store = process(upTo(1));
-    store.beginWhen(() -> false);
-    store.put(NAME, SECRET);
-    assertThat(stored.list("", "")).containsExactly(NAME);
-    assertThat(raw(NAME)).isEqualTo(SECRET);
-    assertThat(store.isPending()).isTrue();
   }
 
   @Test

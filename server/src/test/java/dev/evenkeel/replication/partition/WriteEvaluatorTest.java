@@ -96,8 +96,7 @@ class WriteEvaluatorTest {
               Partition.whole(GROUP),
               store,
               new SpeculativeState(store),
-              () -> PartitionStats.NONE,
-              _ -> true);
+              () -> PartitionStats.NONE);
       assertThat(evaluator.of(change).evaluate(1, false))
           .isInstanceOfSatisfying(
               Verdict.OnDisk.class,
@@ -119,8 +118,7 @@ class WriteEvaluatorTest {
               Partition.whole(GROUP),
               store,
               new SpeculativeState(store),
-              () -> PartitionStats.NONE,
-              _ -> true);
+              () -> PartitionStats.NONE);
       for (int i = 0; i < 1_000; i++) {
         assertThat(evaluator.attempt(evaluator.of(change), 1, false, MemoryPool.UNLIMITED.open()))
             .isInstanceOf(Verdict.Propose.class);

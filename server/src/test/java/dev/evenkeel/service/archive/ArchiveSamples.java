@@ -108,6 +108,9 @@ public final class ArchiveSamples {
     String name = batch.name(directory);
     List<Entry> entries =
         EncodedBatch.checked(name, Records.read(archive().objects(), name), batch).entries();
+    if (batch.before() == null) {
+      return readOnly(List.of(batch, entries));
+    }
     return compressed(
         List.of(batch, entries),
         () -> EncodedBatch.of(entries, batch.micros(), batch.before()).write(sink, directory));
@@ -180,19 +183,22 @@ public final class ArchiveSamples {
   private Decoded watermarks() throws IOException {
     ArchiveWatermarks marks = new ArchiveWatermarks();
     marks.read(archive());
-    RegionArchive target = new RegionArchive(written, layout.region());
-    return compressed(
-        records().stream().map(record -> marks.of(ByteBuffer.wrap(record).getLong())).toList(),
-        () -> marks.write(target, Integer.parseInt(path[3])));
+    return readOnly(
+        records().stream().map(record -> marks.of(ByteBuffer.wrap(record).getLong())).toList());
   }
 
   private interface Writer {
     void write() throws IOException;
   }
 
-  private Decoded compressed(Object value, Writer writer) throws IOException {
+  /// Describes an object without writing it again, as for one that only an older release wrote.
+  private Decoded readOnly(Object value) {
     return new Decoded(value)
-        .mark("archive header " + HexFormat.of().formatHex(content, 0, MAGIC_BYTES))
+        .mark("archive header " + HexFormat.of().formatHex(content, 0, MAGIC_BYTES));
+  }
+
+  private Decoded compressed(Object value, Writer writer) throws IOException {
+    return readOnly(value)
         .writes(
             uncompressed(content),
             () -> {

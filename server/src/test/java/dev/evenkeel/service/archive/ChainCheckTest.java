@@ -26,12 +26,19 @@ class ChainCheckTest {
             ? new Value.Noop()
             : new Value.Reconfigure(
                 Configuration.first(List.of(new Member(history, Member.Kind.STORAGE))));
-    return EncodedBatch.of(
-        LongStream.rangeClosed(first, last)
-            .mapToObj(slot -> new Entry(slot, Ballot.NONE, value))
-            .toList(),
-        0,
-        before);
+    EncodedBatch chained =
+        EncodedBatch.of(
+            LongStream.rangeClosed(first, last)
+                .mapToObj(slot -> new Entry(slot, Ballot.NONE, value))
+                .toList(),
+            0,
+            before == null ? new HashChain(0, 0) : before);
+    LogBatch header = chained.header();
+    return before != null
+        ? chained
+        : new EncodedBatch(
+            new LogBatch(last, first, header.micros(), header.bytes(), header.digest(), null, null),
+            chained.records());
   }
 
   @Test
@@ -66,7 +73,7 @@ class ChainCheckTest {
   void chainsOfDifferentKindsAreNotCompared() throws IOException {
     ChainCheck chain = new ChainCheck(7, 0, null);
 
-    chain.advance(batch(1, 3, 1, HashChain.ofDigestsAfter(0)));
+    chain.advance(batch(1, 3, 1, new HashChain(0, 0)));
     chain.advance(batch(1, 5, 1, START));
 
     assertThat(chain.slot()).isEqualTo(5);

@@ -37,7 +37,6 @@ final class IndexModel {
   private static final Partition BASE = Partition.whole(3);
   private static final int KEYS = 8;
   private static final int INDEX_KEYS = 6;
-  private static final int POSITION_LAG_MAX = 8;
   private static final GlobalIndex INDEX =
       new GlobalIndex(
           "index",
@@ -73,7 +72,6 @@ final class IndexModel {
   private ChangePosition trimmed = ChangePosition.START;
   private @Nullable IndexPosition checkpoint;
   private @Nullable SplitRecord split;
-  private boolean isFinalized;
 
   private Partitioning partitioning;
   private final SortedMap<Bytes, BinaryItem> entries = new TreeMap<>();
@@ -101,10 +99,6 @@ final class IndexModel {
 
   int messages() {
     return sent.size();
-  }
-
-  void finalizeUpgrade() {
-    isFinalized = true;
   }
 
   /// Puts or deletes a random item.
@@ -168,17 +162,15 @@ final class IndexModel {
     IndexPosition saved = checkpoint;
     IndexPosition start =
         saved == null ? new IndexPosition(trimmed, IndexPosition.START.filled()) : saved;
-    boolean probes = saved == null && (!isFinalized || prefersProbes);
-    Leader leader =
-        new Leader(
-            new Targets(INDEX, BASE, partitioning, start, probes, POSITION_LAG_MAX), partitioning);
+    boolean probes = saved == null && prefersProbes;
+    Leader leader = new Leader(new Targets(INDEX, BASE, partitioning, start, probes), partitioning);
     leader.applied = applied();
     return leader;
   }
 
-  /// Stores the leader's progress, if the cluster version allows that.
+  /// Stores the leader's progress.
   void storeCheckpoint(Leader leader) {
-    if (isFinalized && split == null && leader.targets.isKnown()) {
+    if (split == null && leader.targets.isKnown()) {
       checkpoint = leader.targets.floor();
     }
   }
@@ -196,7 +188,7 @@ final class IndexModel {
     int applied = leader.applied;
     SplitRecord known = split != null && split.slot() <= applied ? split : null;
     Targets targets = leader.targets;
-    targets.update(leader.partitioning, isFinalized, known);
+    targets.update(leader.partitioning, known);
     for (Target target : targets.tracked()) {
       if (target.state == Target.State.PAUSED) {
         target.state = Target.State.READY;
@@ -281,9 +273,7 @@ final class IndexModel {
     Partition partition = delivery.target().partition;
     IndexBatch batch = delivery.batch();
     IndexPosition stored = position(partition);
-    // The previous release accepts a batch only at the exact position.
-    boolean fits = isFinalized ? !stored.exceeds(batch.from()) : stored.equals(batch.from());
-    if (!fits || !partitioning.has(partition.group())) {
+    if (stored.exceeds(batch.from()) || !partitioning.has(partition.group())) {
       return;
     }
     for (IndexBatch.Change change : batch.changes()) {
@@ -347,9 +337,6 @@ final class IndexModel {
       checkContents(partition);
       if (split != null) {
         assertThat(handedOver).contains(partition.group());
-      } else if (!isFinalized) {
-        assertThat(position(partition).isBackfilled(BASE)).isTrue();
-        assertThat(applied() - position(partition).upTo().slot()).isLessThan(POSITION_LAG_MAX);
       }
     }
   }

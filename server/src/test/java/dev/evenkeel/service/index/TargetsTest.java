@@ -17,24 +17,8 @@ class TargetsTest {
   private static final int STEPS = 120;
 
   @Test
-  void indexConvergesWithCheckpoints() {
-    runAll(0);
-  }
-
-  @Test
-  void indexConvergesOnTheOldestClusterVersion() {
-    runAll(STEPS);
-  }
-
-  @Test
-  void indexConvergesAcrossFinalization() {
-    runAll(STEPS / 3);
-  }
-
-  @Test
   void onlyAffectedPartitionsCostMessagesAndMemory() {
     IndexModel model = new IndexModel(1_000, new SplittableRandom(1));
-    model.finalizeUpgrade();
     model.put(1, "a");
     Leader leader = model.newLeader(false);
 
@@ -56,7 +40,6 @@ class TargetsTest {
   @Test
   void unresponsivePartitionDelaysNoOther() {
     IndexModel model = new IndexModel(1_000, new SplittableRandom(1));
-    model.finalizeUpgrade();
     Leader leader = model.newLeader(false);
     model.drain(leader);
     model.put(1, "a");
@@ -71,17 +54,18 @@ class TargetsTest {
     assertThat(leader.targets.backlog(model.applied())).isPositive();
   }
 
-  private static void runAll(int finalizesAt) {
+  @Test
+  void indexConvergesWithCheckpoints() {
     for (long seed = 0; seed < RUNS; seed++) {
       try {
-        run(new SplittableRandom(seed), finalizesAt);
+        run(new SplittableRandom(seed));
       } catch (AssertionError e) {
         throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
       }
     }
   }
 
-  private static void run(RandomGenerator random, int finalizesAt) {
+  private static void run(RandomGenerator random) {
     IndexModel model = new IndexModel(1 + random.nextInt(6), random);
     for (int left = random.nextInt(12); left > 0; left--) {
       model.change();
@@ -90,9 +74,6 @@ class TargetsTest {
     List<Leader> leaders = new ArrayList<>();
     int splitsAt = random.nextInt(4 * STEPS);
     for (int step = 0; step < STEPS; step++) {
-      if (step == finalizesAt) {
-        model.finalizeUpgrade();
-      }
       if (step == splitsAt) {
         model.splitTable();
       }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
@@ -33,7 +32,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -231,43 +229,7 @@ final class StreamReaderTest {
   }
 
   @Test
-  void eventIdsOfStoredRecordsSurviveAnUpgrade() {
-    StreamReader.Records page =
-        reader.records(iterator(StreamReader.Start.TRIM_HORIZON, null), 1, 1);
-    ChangeRecord stored = page.records().getFirst();
-    String before = reader.eventId(page, stored);
-    new ClusterVersion(items).raise(new ClusterVersion.State(2, 3).completed(clock.wallMillis()));
-    catalogue.refresh();
-
-    assertThat(reader.eventId(page, stored)).hasSize(40).isEqualTo(before);
-    long hour = TimeUnit.HOURS.toMicros(1);
-    ChangeRecord later =
-        new ChangeRecord(
-            stored.position(), stored.commitMicros() + hour, null, stored.after(), false);
-    String ofVersion3 = reader.eventId(page, later);
-    assertThat(ofVersion3).hasSize(32);
-
-    clockOffset = Duration.ofHours(2);
-    new ClusterVersion(items).raise(new ClusterVersion.State(3, 4).completed(clock.wallMillis()));
-    catalogue.refresh();
-    assertThat(reader.eventId(page, stored)).isEqualTo(before);
-    assertThat(reader.eventId(page, later)).isEqualTo(ofVersion3);
-
-    ChangeRecord last =
-        new ChangeRecord(
-            stored.position(), stored.commitMicros() + 3 * hour, stored.after(), null, false);
-    String ofVersion4 = reader.eventId(page, last);
-    clockOffset = Duration.ofHours(4);
-    new ClusterVersion(items).raise(new ClusterVersion.State(4, 5).completed(clock.wallMillis()));
-    catalogue.refresh();
-    assertThat(reader.eventId(page, later)).isEqualTo(ofVersion3);
-    assertThat(reader.eventId(page, last)).isEqualTo(ofVersion4);
-  }
-
-  @Test
   void changesAtOnePositionAndTimeHaveDifferentIds() {
-    new ClusterVersion(items).raise(new ClusterVersion.State(5, 5));
-    catalogue.refresh();
     StreamReader.Records page =
         reader.records(iterator(StreamReader.Start.TRIM_HORIZON, null), 2, StreamReader.BYTES_MAX);
     ChangePosition at = page.records().getFirst().position();

@@ -18,6 +18,7 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import java.time.Duration;
@@ -28,10 +29,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Adds finished entries to one ledger partition at a constant rate in virtual time, and checks
 /// that the partition stops growing. `-Dledger.rate` sets the entries per second.
 @Tag("extended")
+@ExtendWith(Silence.class)
 class LedgerBacklogTest {
   private static final int RATE = Integer.getInteger("ledger.rate", 50);
   private static final int BATCHES_PER_SECOND = 10;

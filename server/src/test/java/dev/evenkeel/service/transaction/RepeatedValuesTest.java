@@ -36,17 +36,6 @@ class RepeatedValuesTest {
     assertThat(RequestCodec.decode(encoded).equals(request)).isTrue();
   }
 
-  /// Separate copies of a value are encoded as release 0.4.0 encoded a shared one.
-  @Test
-  void aTokenOfAnEarlierReleaseStillMatches() {
-    assertThat(groups.coordinator.write("t", check(10, () -> new AttributeValue.S(TEXT))))
-        .isInstanceOf(WriteResult.Committed.class);
-    assertThat(groups.coordinator.write("t", check(10, () -> SHARED)))
-        .isInstanceOf(WriteResult.Repeated.class);
-    assertThat(groups.coordinator.write("t", check(11, () -> SHARED)))
-        .isInstanceOf(WriteResult.Mismatch.class);
-  }
-
   @Test
   void theEncodingIgnoresWhichNamesShareAnObject() {
     String name = "n".repeat(60_000);

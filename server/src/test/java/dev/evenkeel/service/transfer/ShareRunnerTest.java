@@ -75,7 +75,6 @@ class ShareRunnerTest {
         null,
         null,
         null,
-        null,
         () -> true,
         () -> false,
         null,

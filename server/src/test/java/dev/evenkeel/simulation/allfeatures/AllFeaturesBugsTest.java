@@ -135,11 +135,15 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a node uses an archive that is not its cluster's")
             .patch(
                 "service/archive/ArchiveGuard.java",
-                "setup.version.allows(Feature.ARCHIVE_IDENTITY)",
-                "false")
+                "boolean isExempt = id.isEmpty() && !setup.options.archivesAll();",
+                "boolean isExempt = true;")
+            .patch(
+                "service/archive/ArchiveGuard.java",
+                "return identity.cached();",
+                "return ArchiveIdentity.NONE;")
             .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(5), broken(Guarantee.DURABLE)),
         mutant("a region that was put back reuses event IDs")
-            .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
+            .patch("service/stream/StreamReader.java", "+ details(record)", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.TRIGGERED)),
         mutant("a record that Kinesis has throttled counts as delivered")
             .patch(

@@ -62,8 +62,7 @@ final class Copies {
   }
 
   private boolean takesWholeBackups() {
-    return Feature.WHOLE_BACKUPS.isIn(
-        Math.toIntExact(calls.ok("DescribeUpgrade", "{}").integer("clusterVersion")));
+    return calls.ok("DescribeUpgrade", "{}").integer("clusterVersion") == Feature.NEWEST;
   }
 
   private void backUp(CheckedTable table) {

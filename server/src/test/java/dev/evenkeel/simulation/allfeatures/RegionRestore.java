@@ -47,10 +47,7 @@ final class RegionRestore {
     if (isMistake) {
       lost.recreateTable();
     }
-    wasEscrowed =
-        lost.bucket.keys().of(0).current().active() != null
-            && Feature.KEY_ESCROW.isIn(
-                (int) lost.calls.ok("DescribeUpgrade", "{}").integer("clusterVersion"));
+    wasEscrowed = lost.bucket.keys().of(0).current().active() != null;
     lost.resources.change();
     all.sleepUpTo(5 * SECOND);
     String timeline = Calls.member(lost.calls.ok("DescribeArchive", "{}"), "timeline");

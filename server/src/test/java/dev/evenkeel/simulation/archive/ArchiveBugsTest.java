@@ -261,7 +261,7 @@ class ArchiveBugsTest extends MutantSuite {
         mutant("the latest state is a time on the clock")
             .patch(
                 "frontend/api/backup/RestorableTimes.java",
-                "cuts == null ? latestByTime(use) : cuts.of(table, use)",
+                "archive.latest().of(table, use)",
                 "archive.at(now + SECOND / 2)")
             .patch(
                 "service/backup/PointInTime.java",
@@ -292,8 +292,8 @@ class ArchiveBugsTest extends MutantSuite {
         mutant("the latest state is a cached time")
             .patch(
                 "frontend/api/backup/RestorableTimes.java",
-                "cuts == null ? latestByTime(use) : cuts.of(table, use)",
-                "now - window.latest() <= LAG_MAX ? cuts.of(table, use) : "
+                "archive.latest().of(table, use)",
+                "now - window.latest() <= LAG_MAX ? archive.latest().of(table, use) : "
                     + "archive.at(window.latest())")
             .patch("service/archive/RecoveryWindowCache.java", "Duration.ofSeconds(15)", "TIMEOUT")
             .caughtBy(

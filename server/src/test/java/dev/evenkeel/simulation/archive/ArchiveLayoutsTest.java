@@ -3,7 +3,6 @@ package dev.evenkeel.simulation.archive;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.simulation.Silence;
@@ -11,17 +10,11 @@ import dev.evenkeel.simulation.control.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests restores from the archive layouts of both cluster versions.
+/// Tests the archive's journals.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class ArchiveLayoutsTest {
-  private static ArchivedRegion start(int version) {
-    return new ArchivedRegion(
-        1, region -> region.nodes().forEach(node -> node.runVersion(version)));
-  }
 
   private static Calls successor(ArchivedRegion lost) {
     lost.stop();
@@ -29,51 +22,16 @@ class ArchiveLayoutsTest {
   }
 
   @Test
-  void restoresSpanTheUpgrade() {
-    ArchivedRegion region = start(Feature.OLDEST);
-    long before = region.now();
-    String items = region.calls.items("tab");
-    region.assertRestoresLatest("by-version-2");
-    assertThat(region.archive.names("/journal/")).isEmpty();
-    region.stop();
-    region.calls.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
-    region.start();
-    region.calls.ok("FinalizeUpgrade", "{}");
-    region.put("second", 10);
-    assertThat(region.archive.names("/journal/")).isNotEmpty();
-
-    region.calls.restore("tab", "earlier", before);
-    assertThat(region.calls.items("earlier")).isEqualTo(items);
-    region.assertRestoresLatest("by-version-3");
-    assertThat(region.verify()).contains("\"findings\":[]");
-    region.put("third", 1);
-    items = region.calls.items("tab");
-    Calls restored = successor(region);
-    restored.create("earlier");
-    assertThat(restored.ok("RestoreRegion", "{}").body()).contains("skipped: earlier (exists)");
-    restored.awaitActive("tab");
-    assertThat(restored.items("tab")).isEqualTo(items);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {Feature.OLDEST, Feature.NEWEST})
-  void regionIsRestoredAlthoughEachNodesWatermarksAreDamaged(int version) {
-    ArchivedRegion lost = start(version);
+  void regionIsRestoredAlthoughEachNodesWatermarksAreDamaged() {
+    ArchivedRegion lost = new ArchivedRegion(1, _ -> {});
     String items = lost.calls.items("tab");
     lost.stop();
     for (int node = 1; node <= 3; node++) {
-      lost.archive.flip(
-          lost.archive
-              .names(
-                  version == Feature.OLDEST
-                      ? "/progress/" + node
-                      : "/journal/000000000000000" + node)
-              .getLast());
+      lost.archive.flip(lost.archive.names("/journal/000000000000000" + node).getLast());
     }
     Calls restored = successor(lost);
 
-    assertThat(restored.ok("RestoreRegion", "{}").body().contains("may be incomplete"))
-        .isEqualTo(version == Feature.OLDEST);
+    assertThat(restored.ok("RestoreRegion", "{}").body()).doesNotContain("may be incomplete");
 
     restored.awaitActive("tab");
     assertThat(restored.items("tab")).isEqualTo(items);
@@ -81,7 +39,7 @@ class ArchiveLayoutsTest {
 
   @Test
   void restoreOfARegionNamesADamagedJournalObject() {
-    ArchivedRegion lost = start(Feature.NEWEST);
+    ArchivedRegion lost = new ArchivedRegion(1, _ -> {});
     lost.stop();
     // Its name claims batches, and no later watermark shows that they are missing.
     String name =

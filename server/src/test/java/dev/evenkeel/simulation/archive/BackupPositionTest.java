@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
@@ -104,7 +105,7 @@ class BackupPositionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3, 4, 7})
+  @ValueSource(ints = {Feature.OLDEST, Feature.NEWEST})
   void waitingBackupHasNoLaterWrite(int version) {
     region.nodes().forEach(node -> node.runVersion(version));
     start(false, 2);

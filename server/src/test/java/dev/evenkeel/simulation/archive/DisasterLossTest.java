@@ -4,7 +4,6 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.node.wiring.Database;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.service.archive.ArchiveOptions;
@@ -282,29 +281,6 @@ class DisasterLossTest {
     next.region.archiveAll(archive);
     next.startRegion();
     assertThat(next.once(next.anyProcess(), "RestoreRegion", "{}").isOk()).isFalse();
-  }
-
-  @Test
-  void clusterAnnouncesNoFigureBeforeItsUpgradeIsFinalized() {
-    int version = Feature.ARCHIVE_PROGRESS.version() - 1;
-    start(region -> region.nodes().forEach(node -> node.runVersion(version)));
-
-    assertThat(statuses()).allMatch(each -> each.contains("\"loss\":\"awaiting-finalization\""));
-  }
-
-  @Test
-  void finalizingRaisesNoWarning() {
-    int version = Feature.ARCHIVE_PROGRESS.version() - 1;
-    start(region -> region.nodes().forEach(node -> node.runVersion(version)));
-    calls.stopRegion();
-    calls.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
-    calls.startRegion();
-    calls.sleep(70 * SECOND);
-    statuses();
-
-    calls.ok("FinalizeUpgrade", "{}");
-
-    assertThat(statuses()).noneMatch(each -> each.contains("could lose whole tables"));
   }
 
   @Test

@@ -4,7 +4,6 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.CapacityMode;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.control.Calls;
@@ -14,7 +13,6 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Tests that a point-in-time restore either reproduces the table's contents or reports why it
@@ -23,24 +21,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("extended")
 class RestorationTest {
 
-  /// Marks the tests of cluster version 2, which writes one object per batch.
-  private static final String PER_GROUP_LAYOUT = "per-group-layout";
-
   private Calls region;
   private int written;
 
   @BeforeEach
-  void setUp(TestInfo test) {
-    int version = test.getTags().contains(PER_GROUP_LAYOUT) ? Feature.OLDEST : Feature.NEWEST;
-    region =
-        Calls.start(
-            3,
-            3,
-            1,
-            each -> {
-              each.capacity(CapacityMode.ENFORCE);
-              each.nodes().forEach(node -> node.runVersion(version));
-            });
+  void setUp() {
+    region = Calls.start(3, 3, 1, each -> each.capacity(CapacityMode.ENFORCE));
     region.create("tab");
   }
 
@@ -74,7 +60,10 @@ class RestorationTest {
   /// Writes an item, waits for it to be archived, and returns the name of its batch.
   private String archived(int key) throws IOException {
     List<String> before = batches();
-    put(key, 10);
+    // A batch of 300 KB is an object of its own.
+    for (int i = 0; i < 3; i++) {
+      put(key, 100_000);
+    }
     for (int i = 0; i < 1_000 && batches().equals(before); i++) {
       region.sleep(SECOND / 1_000);
     }
@@ -140,7 +129,6 @@ class RestorationTest {
   }
 
   @Test
-  @Tag(PER_GROUP_LAYOUT)
   void restoreWaitsForAMissingLogTail() throws IOException {
     region.recovery("tab", true);
     ObjectStore archive = region.region.archive();
@@ -158,7 +146,6 @@ class RestorationTest {
   }
 
   @Test
-  @Tag(PER_GROUP_LAYOUT)
   void restoreReportsCorruptionAndCanBeCanceled() throws IOException {
     region.recovery("tab", true);
     region.region.archive().put(archived(1), new byte[3]);
@@ -171,7 +158,6 @@ class RestorationTest {
   }
 
   @Test
-  @Tag(PER_GROUP_LAYOUT)
   void lostBatchIsReportedAndRewrittenByAFollower() throws IOException {
     region.recovery("tab", true);
     region.region.archive().delete(List.of(archived(1)));
@@ -184,7 +170,6 @@ class RestorationTest {
   }
 
   @Test
-  @Tag(PER_GROUP_LAYOUT)
   void followerDetectsMismatchedBatch() throws IOException {
     region.recovery("tab", true);
     ObjectStore archive = region.region.archive();

@@ -3,7 +3,6 @@ package dev.evenkeel.simulation.archive;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.Silence;
@@ -315,24 +314,5 @@ class WrongArchiveTest {
 
     assertRestores(during);
     assertThat(other.names("")).isEqualTo(before);
-  }
-
-  @Test
-  void holeIsReportedBeforeTheUpgradeIsFinalized() {
-    int version = Feature.ARCHIVE_IDENTITY.version() - 1;
-    region = new ArchivedRegion(1, each -> each.nodes().forEach(node -> node.runVersion(version)));
-    calls().region.expectFindings();
-    ZonedNode node = processes().getFirst();
-    restart(node, "typo", other);
-    writeThrough(node, "during");
-    region.awaitStatus("are not in this node's archive");
-    long audits = calls().ok("DescribeArchive", "{}").integer("auditsUpTo");
-
-    restart(node, "", null);
-
-    calls()
-        .untilOk("DescribeArchive", "{}", body -> !body.contains("\"auditsUpTo\":" + audits + ","));
-    region.put("after", 5);
-    assertRestoresRegion(region.archive.objects);
   }
 }

@@ -34,7 +34,6 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// One run of the multi-node simulation, from the first start to the final check. The seed selects
 /// the cluster size, workloads and faults.
@@ -48,9 +47,6 @@ public final class ZonedScenario {
   private static final int INDEXED_ONE_IN = 5;
 
   private static final int INDEXED_FROM = 3;
-
-  /// One in this many runs with global indexes starts at the previous cluster version.
-  private static final int UPGRADED_ONE_IN = 3;
 
   /// The maximum number of partition splits in an ordinary run.
   private static final int SPLITS_MAX = 4;
@@ -87,9 +83,6 @@ public final class ZonedScenario {
   private final Session session;
   private final StreamFollower follower;
 
-  /// Null if the region starts at the newest cluster version.
-  private final @Nullable Finalization finalization;
-
   private String stage = "start";
 
   /// The names of the injected faults.
@@ -122,8 +115,6 @@ public final class ZonedScenario {
     this.region = new ZonedRegion(simulator, nodes, ZonedRegion.LOG, telemetry);
     region.drawRebuildAfter();
     region.partitions(TestPartitions.pick(simulator.stream("partitions")));
-    boolean isUpgraded = indexed && simulator.stream("upgrade").nextInt(UPGRADED_ONE_IN) == 0;
-    this.finalization = isUpgraded ? new Finalization(region) : null;
     this.histories = new Histories(region);
     this.session = new Session(region, histories, padding, quiet);
     this.follower = new StreamFollower(session, region.machines());
@@ -176,11 +167,6 @@ public final class ZonedScenario {
   private Result run() {
     region.start();
     createTables();
-    if (finalization != null) {
-      finalization.upgradeNodes();
-      await("all nodes are upgraded", region::serves);
-      finalization.schedule(simulator.stream("finalization"));
-    }
     enforce(new OneLeaseHolder(region));
     enforce(new ReplicasGoForward(region));
     int clients = 1 + random.nextInt(3);
@@ -361,8 +347,7 @@ public final class ZonedScenario {
 
   private void matchIndexes() {
     if (indexed || splits > 0) {
-      IndexesMatch indexes =
-          new IndexesMatch(region, finalization != null && !finalization.isRequested());
+      IndexesMatch indexes = new IndexesMatch(region);
       await("indexes", indexes::problem, INDEXES_NANOS_MAX);
       boolean[] active = new boolean[1];
       awaitIndexes(active);

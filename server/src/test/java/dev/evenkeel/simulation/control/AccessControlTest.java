@@ -5,20 +5,20 @@ import static dev.evenkeel.node.AccessClient.form;
 import static dev.evenkeel.node.AccessClient.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.data.model.Feature;
-import dev.evenkeel.frontend.policy.BuiltInPolicy;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.tools.client.Credentials;
-import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(Silence.class)
 class AccessControlTest {
   private static final String ROLE =
       form(
@@ -129,41 +129,6 @@ class AccessControlTest {
   }
 
   @Test
-  void aPolicyFromBeforeTheUpgradeHasNoEffectUntilItIsPutAgain() {
-    region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
-    region.start();
-    calls.await("all processes serve", region::serves);
-    calls.create(Tenant.TABLE);
-    String deny =
-        policy("{'Effect':'Deny','Principal':'*','Action':'*','Resource':'*'}")
-            .replace("\"", "\\\"");
-    String put = "{'ResourceArn':'%s','Policy':'%s'}".formatted(Calls.arn(Tenant.TABLE), deny);
-    calls.ok("PutResourcePolicy", put);
-    assertThat(calls.once("iam:CreateUser", form("", "UserName", "early")).body())
-        .contains("evenkeel upgrade finalize");
-
-    for (ZonedNode node : region.nodes()) {
-      node.runVersion(Feature.NEWEST);
-      node.stop();
-      node.resume(false);
-      calls.await("all processes serve", region::serves);
-    }
-    calls.ok("FinalizeUpgrade", "{}");
-    Credentials alice = tenant.create();
-    tenant.expectEverywhere(alice, "");
-    assertThat(
-            calls
-                .ok(
-                    "CheckPolicy",
-                    "{'Principal':'user/alice','Action':'dynamodb:GetItem','Resource':'tenants'}")
-                .body())
-        .contains("the policy of table tenants has no effect");
-
-    calls.ok("PutResourcePolicy", put);
-    tenant.expectEverywhere(alice, "AccessDeniedException");
-  }
-
-  @Test
   void aRestoreBringsBackTheLatestIdentities() {
     ObjectStore archive = new MemoryObjectStore();
     region.archiveAll(archive);
@@ -191,46 +156,5 @@ class AccessControlTest {
     restored.awaitActive(Tenant.TABLE);
     new Tenant(restored).expectEverywhere(current, "");
     new Tenant(restored).expectEverywhere(revoked, Tenant.UNKNOWN);
-  }
-
-  @Test
-  void rejectsWhatVersion3CannotEnforceUntilTheUpgradeIsFinalized() {
-    region.nodes().forEach(node -> node.runVersion(3));
-    region.start();
-    calls.await("all processes serve", region::serves);
-    calls.create(Tenant.TABLE);
-    String trust = policy("{'Effect':'Allow','Principal':'*','Action':'sts:*'}");
-    calls.ok("iam:CreateRole", form("", "RoleName", "app", "AssumeRolePolicyDocument", trust));
-    String statement =
-        "{'Effect':'Allow','Principal':'*','Action':'*','Condition':{'Null':{'aws:SourceArn':'true'}}";
-    ZonedNode node = calls.anyProcess();
-
-    assertThat(
-            List.of(
-                calls.once(
-                    node,
-                    "iam:UpdateAssumeRolePolicy",
-                    form("", "RoleName", "app", "PolicyDocument", policy(statement + "}"))),
-                calls.once(
-                    node,
-                    "iam:AttachRolePolicy",
-                    form(
-                        "",
-                        "RoleName",
-                        "app",
-                        "PolicyArn",
-                        BuiltInPolicy.AWS_FULL_ACCESS_V2.arn())),
-                calls.once(
-                    node,
-                    "PutResourcePolicy",
-                    "{'ResourceArn':'%s','Policy':'%s'}"
-                        .formatted(
-                            Calls.arn(Tenant.TABLE),
-                            policy(statement + ",'Resource':'*'}").replace("\"", "\\\""))),
-                calls.once(
-                    node,
-                    "sts:AssumeRole",
-                    SESSION + "&Tags.member.1.Key=k&Tags.member.1.Value=v")))
-        .allSatisfy(each -> assertThat(each.body()).contains("Cluster version 4 is required"));
   }
 }

@@ -186,7 +186,7 @@ class ClusterSettingsTest {
 
   @Test
   void receiversAreStoredOnlyAfterTheUpgradeIsFinalized() {
-    region.nodes().forEach(node -> node.runVersion(Feature.STORED_RECEIVERS.version() - 1));
+    region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
     calls.startRegion();
     region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
     calls.stopRegion();
@@ -197,22 +197,6 @@ class ClusterSettingsTest {
         .contains("evenkeel upgrade finalize");
     calls.ok("FinalizeUpgrade", "{}");
     set("alertmanager", "http://a.test");
-  }
-
-  @Test
-  void nothingIsStoredBeforeTheUpgradeIsFinalized() {
-    region.nodes().forEach(node -> node.runVersion(Feature.CLUSTER_SETTINGS.version() - 1));
-    calls.startRegion();
-    for (ZonedNode node : region.nodes()) {
-      node.runVersion(Feature.NEWEST);
-    }
-    calls.stopRegion();
-    calls.startRegion();
-
-    assertThat(calls.once("SetSetting", "{'Name':'tables-max','Value':'9'}").body())
-        .contains("evenkeel upgrade finalize");
-    calls.ok("FinalizeUpgrade", "{}");
-    set("tables-max", "9");
   }
 
   @Test

@@ -117,12 +117,8 @@ public final class ControlPlaneScenario {
     return seed % 4 == 1 && !hasLargeCatalogue(seed);
   }
 
-  /// Upgrades start at each earlier cluster version in turn.
   private static int initialVersion(long seed) {
-    if (!isUpgraded(seed)) {
-      return Feature.NEWEST;
-    }
-    return Feature.OLDEST + Math.floorMod(seed / 4, Feature.NEWEST - Feature.OLDEST);
+    return isUpgraded(seed) ? Feature.OLDEST : Feature.NEWEST;
   }
 
   private static boolean hasLargeCatalogue(long seed) {

@@ -239,11 +239,6 @@ class GlobalTableBugsTest extends MutantSuite {
             .caughtBy(
                 "RegionHistoryTest.aCloneChangesNothingAndCanBecomeRegional",
                 "assertThat(clone.once(\"DeleteTable\", Site.NAMED).body())"),
-        mutant("admits a copy from cluster version 3")
-            .patch("service/globaltable/PeerServer.java", "gate.checkUnstamped(sender);", "")
-            .caughtBy(
-                "RegionHistoryTest.aCopyFromVersion3IsRejectedOnceTheRegionsHaveBeenUpgraded",
-                "awaitStatus(clone, \"from before cluster version 4\")"),
         mutant("never fences a replica")
             .patch(
                 "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")

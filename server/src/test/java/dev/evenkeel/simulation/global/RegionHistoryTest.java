@@ -2,7 +2,6 @@ package dev.evenkeel.simulation.global;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.ClientResponse;
@@ -95,17 +94,6 @@ class RegionHistoryTest {
     copy.startIn(region);
     awaitServing(clone);
     return clone;
-  }
-
-  private static void runVersion(Site site, int version) {
-    site.calls.region.nodes().forEach(node -> node.runVersion(version));
-  }
-
-  private static void upgrade(Site site) {
-    site.calls.stopRegion();
-    runVersion(site, Feature.NEWEST);
-    site.calls.startRegion();
-    site.calls.until("FinalizeUpgrade", "{}", ClientResponse::isOk);
   }
 
   /// Changes items in both regions, and waits until the first tombstones are gone.
@@ -428,43 +416,6 @@ class RegionHistoryTest {
     east.calls.until(
         "Scan", Site.NAMED, response -> response.isOk() && !response.body().contains("kept"));
     world.heal();
-    assertComplete(east, west);
-  }
-
-  @Test
-  void atVersion3ARegionThatIsPutBackStaysFencedUntilItIsFinalized() {
-    world.sites().forEach(site -> runVersion(site, 3));
-    start(west);
-    RegionCopy copy = copy(west);
-    writeMore();
-    putBack(west, copy);
-    awaitStatus(west, "needs cluster version 4");
-    assertThat(awaitStatus(east, "west was put back")).doesNotContain("lagMillis");
-    assertThat(east.once("DeleteTable", Site.NAMED).body()).contains("put back");
-    upgrade(west);
-
-    assertComplete(east, west);
-  }
-
-  @Test
-  void aCopyFromVersion3IsRejectedOnceTheRegionsHaveBeenUpgraded() {
-    world.sites().forEach(site -> runVersion(site, 3));
-    start(west);
-    long generation = generation();
-    RegionCopy copy = copy(west);
-    upgrade(east);
-    writeMore();
-    upgrade(west);
-    sleep(2);
-    Site clone = startClone(west, copy);
-    clone.delete("kept");
-    awaitStatus(clone, "from before cluster version 4");
-    assertComplete(east, west);
-    assertThat(generation()).isEqualTo(generation);
-
-    putBack(west, copy);
-    awaitStatus(east, "from before cluster version 4");
-    upgrade(west);
     assertComplete(east, west);
   }
 

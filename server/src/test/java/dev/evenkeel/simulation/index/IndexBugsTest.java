@@ -107,14 +107,6 @@ class IndexBugsTest extends MutantSuite {
 
   private static List<Mutant> checkpoints() {
     return List.of(
-        mutant("stores a checkpoint before finalization")
-            .patch(
-                "service/index/IndexFollower.java",
-                "if (floor != null && isSparse && split == null) {",
-                "if (floor != null && split == null) {")
-            .caughtBy(
-                "IndexPropagationTest.storesNoCheckpointBeforeFinalization",
-                "has a checkpoint before finalization"),
         mutant("releases records before a new leader has the index position")
             .patch(
                 "service/index/Propagator.java",
@@ -180,18 +172,13 @@ class IndexBugsTest extends MutantSuite {
         mutant("the children of an index partition skip its undelivered changes")
             .patch(
                 "service/index/Targets.java",
-                "new Target(child, parent.position, needsProbe)",
-                "new Target(child, rest.position, needsProbe)")
+                "new Target(child, parent.position, parent.needsProbe)",
+                "new Target(child, rest.position, parent.needsProbe)")
             .caughtBy("TargetsTest.indexConvergesWithCheckpoints", "{g=S[value=g"),
         mutant("hands over only the index partitions that had changes")
-            .patch("service/index/Targets.java", "trackAll(false);", "isSparse |= mayBeSparse;")
+            .patch("service/index/Targets.java", "trackAll(false);", "")
             .caughtBy(
                 "TargetsTest.indexConvergesWithCheckpoints",
-                "could not find the following element"),
-        mutant("skips index partitions before finalization")
-            .patch("service/index/Targets.java", "isSparse |= mayBeSparse;", "isSparse = true;")
-            .caughtBy(
-                "TargetsTest.indexConvergesOnTheOldestClusterVersion",
-                "the leader never finishes"));
+                "could not find the following element"));
   }
 }

@@ -4,7 +4,6 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.ChangePosition;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
@@ -64,15 +63,6 @@ class IndexPropagationTest {
     simulator.sleep(63 * SECOND);
 
     assertThat(changeRecords()).as("of a quiet partition").isZero();
-  }
-
-  @Test
-  void storesNoCheckpointBeforeFinalization() {
-    region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
-    start(1);
-    putAll("a", 0);
-    simulator.sleep(3 * SECOND);
-    assertThat(new IndexesMatch(region, true).problem()).isEmpty();
   }
 
   @Test
@@ -167,7 +157,7 @@ class IndexPropagationTest {
 
   private void awaitMatch() {
     simulator.sleep(SECOND);
-    assertThat(new IndexesMatch(region, false).problem()).isEmpty();
+    assertThat(new IndexesMatch(region).problem()).isEmpty();
   }
 
   private LongStream indexSlots() {

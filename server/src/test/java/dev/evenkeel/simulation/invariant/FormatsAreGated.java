@@ -2,7 +2,6 @@ package dev.evenkeel.simulation.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.FrameSamples;
 import dev.evenkeel.formats.Sample;
 import dev.evenkeel.formats.Terms;
@@ -26,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class FormatsAreGated {
   private final ZonedRegion region;
   private final int version;
-  private final Terms storable;
-  private final Terms receivable;
+  private final Terms known;
   private final Set<String> checkedFormats = new TreeSet<>();
   private boolean isFinalizing;
 
@@ -35,8 +33,7 @@ public final class FormatsAreGated {
   public FormatsAreGated(ZonedRegion region, int version) {
     this.region = region;
     this.version = version;
-    this.storable = Terms.upTo(version);
-    this.receivable = Terms.upTo(Math.max(version, Feature.PEER_MIN));
+    this.known = Terms.upTo(version);
     region.network().observe(this::onFrame);
     region.archiveAll(new CheckedArchive());
     region.beforeStart(machine -> {
@@ -55,13 +52,13 @@ public final class FormatsAreGated {
     if (fate == NetworkObserver.Fate.DELIVERED
         && region.nodes().stream().anyMatch(it -> it.number() == to && it.version() == version)) {
       Sample sample = new Sample("frame", FrameSamples.bytes(frame));
-      check(sample, receivable, "node " + to + " receives a format that its release");
+      check(sample, known, "node " + to + " receives a format that its release");
     }
   }
 
   private void onWrite(Sample sample) {
     if (!isFinalizing) {
-      check(sample, storable, "a node stores a format that cluster version " + version);
+      check(sample, known, "a node stores a format that cluster version " + version);
     }
   }
 

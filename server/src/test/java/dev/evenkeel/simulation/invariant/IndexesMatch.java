@@ -33,13 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class IndexesMatch {
   private final ZonedRegion region;
 
-  /// Whether the previous release must still be able to take over. It needs a position for every
-  /// pair of table and index partitions, and no checkpoint may be stored.
-  private final boolean isPreviousVersion;
-
-  public IndexesMatch(ZonedRegion region, boolean isPreviousVersion) {
+  public IndexesMatch(ZonedRegion region) {
     this.region = region;
-    this.isPreviousVersion = isPreviousVersion;
   }
 
   /// A partition's leader replica and the node that hosts it.
@@ -121,9 +116,6 @@ public final class IndexesMatch {
       for (Leader part : table) {
         Partition base = part.replica.partition();
         IndexPosition checkpoint = position(part, index.id());
-        if (isPreviousVersion && !checkpoint.equals(IndexPosition.START)) {
-          return "has a checkpoint before finalization";
-        }
         for (Leader each : checkpoint.isBackfilled(base) ? List.<Leader>of() : entries) {
           if (!position(each, base.group()).isBackfilled(base)) {
             return "is not filled";

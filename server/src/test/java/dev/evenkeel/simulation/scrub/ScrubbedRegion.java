@@ -185,6 +185,6 @@ public final class ScrubbedRegion {
     ReplicasAgree agreement = new ReplicasAgree(calls.region);
     calls.await(agreement::isQuiescent);
     agreement.check();
-    assertThat(new IndexesMatch(calls.region, false).problem()).isEmpty();
+    assertThat(new IndexesMatch(calls.region).problem()).isEmpty();
   }
 }

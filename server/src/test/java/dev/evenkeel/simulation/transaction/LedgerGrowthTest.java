@@ -4,7 +4,6 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.Silence;
@@ -12,7 +11,6 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
-import dev.evenkeel.simulation.invariant.FormatsAreGated;
 import dev.evenkeel.simulation.invariant.LedgerGrowth;
 import java.time.Duration;
 import java.util.List;
@@ -137,28 +135,5 @@ class LedgerGrowthTest {
     }
 
     assertThat(ledger.leaders()).hasSize(4).allMatch(leader -> leader.state().items().count() == 0);
-  }
-
-  @Test
-  void growsOnlyOnceTheUpgradeIsFinalized() {
-    region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
-    FormatsAreGated formats = new FormatsAreGated(region, Feature.OLDEST);
-    start();
-    region.join("a", Feature.OLDEST);
-    calls.await(region::serves);
-    for (ZonedNode node : region.nodes()) {
-      int incarnation = node.machine().incarnations();
-      node.runVersion(Feature.NEWEST);
-      node.restartGracefully();
-      calls.await(() -> node.machine().incarnations() > incarnation && region.serves());
-    }
-    calls.sleep(3 * SECOND);
-    assertThat(ledger.leaders()).hasSize(1);
-
-    formats.finalizing();
-    calls.ok("FinalizeUpgrade", "{}");
-
-    calls.await(ledger::isComplete);
-    addOncePerToken();
   }
 }

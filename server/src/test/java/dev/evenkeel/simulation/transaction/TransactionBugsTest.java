@@ -87,14 +87,6 @@ class TransactionBugsTest extends MutantSuite {
                 "new Listed(new Partitioning(region.catalogue().ledger().table(), 1),")
             .caughtBy(
                 "LedgerGrowthTest.spreadsOverNewNodesAndKeepsItsTokens",
-                "assertThat(verdict().problems().toString())"),
-        mutant("splits the ledger before the upgrade is finalized")
-            .patch(
-                "control/autoadmin/split/LedgerSplitter.java",
-                "&& version.allowsNow(Feature.LEDGER_SPLITS)",
-                "")
-            .caughtBy(
-                "LedgerGrowthTest.growsOnlyOnceTheUpgradeIsFinalized",
-                "attribute LedgerRecord.splits"));
+                "assertThat(verdict().problems().toString())"));
   }
 }

@@ -5,7 +5,6 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static dev.evenkeel.simulation.trigger.TriggeredTable.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.RegionCopy;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedFunctions;
@@ -160,23 +159,5 @@ class OwnershipTest {
     table.putAll("a");
 
     table.expectBatches("a");
-  }
-
-  @Test
-  void triggersWaitForTheFinalizedUpgrade() {
-    Calls old = Calls.start(3, 3, 1, it -> it.nodes().forEach(node -> node.runVersion(3)));
-    old.region.functions().define("audit", _ -> OK);
-    Calls calls = new Calls(old.region);
-    calls.create(
-        "orders", ",'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}");
-    String stream =
-        Calls.member(calls.ok("DescribeTable", Calls.named("orders")), "LatestStreamArn");
-
-    ClientResponse response =
-        calls.once(
-            "Lambda.CreateEventSourceMapping",
-            "{'FunctionName':'audit','EventSourceArn':'%s','StartingPosition':'LATEST'}"
-                .formatted(stream));
-    assertThat(response.body()).contains("Cluster version 4 is required for triggers");
   }
 }

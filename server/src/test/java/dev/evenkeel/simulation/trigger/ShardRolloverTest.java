@@ -3,7 +3,6 @@ package dev.evenkeel.simulation.trigger;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedRecovery;
@@ -327,47 +326,6 @@ class ShardRolloverTest {
         .contains(
             "\"shardId\":\"%s\",\"startSequenceNumber\":\"%s\""
                 .formatted(child.id, numbers(read(child)).getFirst()));
-  }
-
-  @Test
-  void consumersContinueThroughAnUpgrade() {
-    table =
-        new TriggeredTable(
-            1,
-            1,
-            region ->
-                region
-                    .nodes()
-                    .forEach(node -> node.runVersion(Feature.SHARD_ROLLOVER.version() - 1)));
-    table.map("audit", "TRIM_HORIZON", "");
-    table.putAll("ab");
-    advanceTo(5, 0);
-    Shard old = shards().getFirst();
-    List<String> oldNumbers = numbers(read(old));
-    ClientResponse oldIterator = open(old, "AFTER_SEQUENCE_NUMBER", oldNumbers.getFirst());
-    assertThat(oldNumbers).hasSize(2).allMatch(each -> each.length() == 30);
-
-    table.calls.stopRegion();
-    table.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
-    table.calls.startRegion();
-    table.calls.ok("FinalizeUpgrade", "{}");
-    table.putAll("c");
-    table.calls.sleep(5 * SECOND);
-    table.putAll("de");
-    assertThat(read(oldIterator)).matches(page -> isLast(page) && letters(page).matches("bc?"));
-    assertThat(numbers(read(old))).startsWith(oldNumbers.toArray(String[]::new));
-    Shard child = shards().getLast();
-    assertThat(child.parent).isEqualTo(old.id);
-    assertThat(letters(read(open(child, "AFTER_SEQUENCE_NUMBER", child.first))))
-        .isEqualTo(letters(read(oldIterator)).endsWith("c") ? "de" : "cde");
-
-    // The trigger resumes at a checkpoint in the newer shard.
-    table.calls.sleep(5 * SECOND);
-    table.calls.stopRegion();
-    table.calls.startRegion();
-    table.putAll("f");
-    table.calls.sleep(10 * SECOND);
-    assertThat(String.join("", table.batches())).isEqualTo("abcdef");
   }
 
   @Test

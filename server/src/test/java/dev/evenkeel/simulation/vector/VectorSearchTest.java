@@ -7,7 +7,6 @@ import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -165,23 +164,5 @@ class VectorSearchTest {
           .isEqualTo(1);
       table.put(0, 300);
     }
-  }
-
-  @Test
-  void vectorIndexesWaitForTheFinalizedUpgrade() {
-    Calls calls =
-        new Calls(
-            Calls.start(3, 3, 1, it -> it.nodes().forEach(node -> node.runVersion(3))).region);
-    calls.create("old");
-    String index =
-        "{'IndexName':'near','VectorAttribute':{'AttributeName':'e'},'Dimensions':2,'DistanceFunction':'COSINE','Projection':{'ProjectionType':'ALL'}}";
-    Map.of(
-            "CreateTable",
-            Calls.creation("new", ",'VectorIndexes':[" + index + "]"),
-            "UpdateTable",
-            "{'TableName':'old','VectorIndexUpdates':[{'Create':" + index + "}]}")
-        .forEach((operation, body) ->
-            assertThat(calls.once(operation, body).body())
-                .contains("Cluster version 4 is required for vector indexes"));
   }
 }

@@ -52,7 +52,7 @@ class RootCommandTest {
     assertThat(run("--help")).isEqualTo(ExitCodes.OK);
     assertThat(out()).contains("start", "keys", "status").doesNotContain("rehearse");
     assertThat(run("--version")).isEqualTo(ExitCodes.OK);
-    assertThat(out()).contains("evenkeel ", "(Java 25", ", commit ", ", cluster versions 2 to ");
+    assertThat(out()).contains("evenkeel ", "(Java 25", ", commit ", ", cluster versions 6 to ");
     assertThat(run("start", "--help")).isEqualTo(ExitCodes.OK);
     assertThat(out()).contains("--port", "--bind", "--data-dir", "--in-memory", "--region");
   }

@@ -1,13 +1,11 @@
 package dev.evenkeel.control.autoadmin.split;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.LedgerRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.control.autoadmin.table.PartitionAdmin;
 import dev.evenkeel.control.membership.RegionView;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.platform.environment.Tasks;
@@ -39,7 +37,6 @@ public final class LedgerSplitter {
   private final RegionView region;
   private final PartitionAdmin partitions;
   private final SystemRecord<Partitioning> record;
-  private final ClusterVersion version;
   private final boolean grows;
   private final BackgroundTask task;
 
@@ -53,7 +50,6 @@ public final class LedgerSplitter {
     this.region = region;
     this.partitions = partitions;
     this.record = LedgerRecord.in(items);
-    this.version = new ClusterVersion(items);
     this.grows = grows;
     this.task =
         BackgroundTask.every("ledger-splitter", POLL_INTERVAL, this::runOnce).onSystemLeader();
@@ -73,7 +69,7 @@ public final class LedgerSplitter {
 
   private void runOnce() throws InterruptedException {
     int nodes = storageNodes();
-    if (isTooSmallFor(nodes) && version.allowsNow(Feature.LEDGER_SPLITS)) {
+    if (isTooSmallFor(nodes)) {
       update(ledger -> LedgerRecord.planGrowth(ledger, nodes, nowMillis()));
     }
     if (failures > 0) {

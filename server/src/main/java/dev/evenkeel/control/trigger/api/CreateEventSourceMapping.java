@@ -2,7 +2,6 @@ package dev.evenkeel.control.trigger.api;
 
 import dev.evenkeel.cluster.catalogue.TriggerStore;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Needs;
@@ -55,7 +54,6 @@ record CreateEventSourceMapping(Mappings mappings, Supplier<String> uuids)
   @Override
   public Response run(Members request, Caller caller) {
     Trigger trigger = validated(request);
-    mappings.version().require(Feature.TRIGGERS);
     TriggerStore store = mappings.triggers().store();
     List<Trigger> existing = store.mappings();
     mappings.requireUnique(trigger, existing);

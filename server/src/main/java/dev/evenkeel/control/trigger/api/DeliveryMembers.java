@@ -2,7 +2,6 @@ package dev.evenkeel.control.trigger.api;
 
 import dev.evenkeel.control.trigger.EventFilter;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.ServiceArn;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.text.JsonTree;
@@ -179,7 +178,6 @@ final class DeliveryMembers {
       throw Mappings.invalid(
           "Queue " + queue.name() + " is not allowed; add it to the server's --sqs-queues");
     }
-    mappings.version().require(Feature.KINESIS_DESTINATIONS);
     return arn;
   }
 

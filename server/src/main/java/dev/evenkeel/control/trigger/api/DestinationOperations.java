@@ -1,9 +1,7 @@
 package dev.evenkeel.control.trigger.api;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.KinesisDestination;
 import dev.evenkeel.data.model.KinesisDestination.Precision;
 import dev.evenkeel.data.model.KinesisDestination.Status;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /// DynamoDB's four operations on Kinesis destinations. A change only sets a transitional status in
 /// the table's entry, which [dev.evenkeel.control.trigger.Destinations] completes.
-record DestinationOperations(Triggers triggers, ClusterVersion version, TableService service) {
+record DestinationOperations(Triggers triggers, TableService service) {
   private static final String PRECISION_NAME = "ApproximateCreationDateTimePrecision";
   private static final String ENABLE_CONFIGURATION = "EnableKinesisStreamingConfiguration";
   private static final String UPDATE_CONFIGURATION = "UpdateKinesisStreamingConfiguration";
@@ -101,7 +99,6 @@ record DestinationOperations(Triggers triggers, ClusterVersion version, TableSer
           "One or more parameter values were invalid: Invalid StreamArn, which must be arn:aws:kinesis:REGION:ACCOUNT:stream/NAME: "
               + arn);
     }
-    version.require(Feature.KINESIS_DESTINATIONS);
     triggers.prepare();
     @Nullable Precision precision = ENABLE.precision(request);
     JsonOut out =

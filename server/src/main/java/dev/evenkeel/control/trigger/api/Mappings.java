@@ -1,6 +1,5 @@
 package dev.evenkeel.control.trigger.api;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.trigger.TriggerContext;
 import dev.evenkeel.control.trigger.TriggerStatus;
 import dev.evenkeel.control.trigger.Triggers;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What the operations on event source mappings share: lookups, permissions and responses. Methods
 /// block.
-record Mappings(Triggers triggers, Authorizer authorizer, ClusterVersion version) {
+record Mappings(Triggers triggers, Authorizer authorizer) {
   static final Shape<String> UUID_SHAPE = Shape.string(1, 64);
   static final Shape<String> FUNCTION_SHAPE = Shape.string(1, 256);
 

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.trigger.api;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.trigger.TriggerContext;
 import dev.evenkeel.control.trigger.TriggerStatus;
 import dev.evenkeel.control.trigger.Triggers;
@@ -67,11 +66,10 @@ public final class TriggerOperations {
     this.mappings = mappings;
   }
 
-  public static List<Operation> of(
-      Triggers triggers, Authorizer authorizer, ClusterVersion version, TableService tables) {
-    Mappings mappings = new Mappings(triggers, authorizer, version);
+  public static List<Operation> of(Triggers triggers, Authorizer authorizer, TableService tables) {
+    Mappings mappings = new Mappings(triggers, authorizer);
     TriggerOperations own = new TriggerOperations(mappings);
-    DestinationOperations kinesis = new DestinationOperations(triggers, version, tables);
+    DestinationOperations kinesis = new DestinationOperations(triggers, tables);
     return Stream.<Operation.Blocking>of(
             kinesis.enable(),
             kinesis.update(),

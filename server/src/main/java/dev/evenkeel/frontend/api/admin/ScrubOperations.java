@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubRun;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
@@ -9,7 +8,6 @@ import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.admin.ScrubReport;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Permissions;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -29,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// still running.
 ///
 /// @param time the region clock
-public record ScrubOperations(
-    ScrubStore store, Catalogue catalogue, ClusterVersion version, Zones zones, Clock time) {
+public record ScrubOperations(ScrubStore store, Catalogue catalogue, Zones zones, Clock time) {
   private static final Structure.Builder START_BUILDER = Structure.of("StartScrubInput");
   private static final Member<String> TABLE =
       START_BUILDER.optional("TableName", Shape.string(1, 1_024));
@@ -104,7 +101,6 @@ public record ScrubOperations(
   }
 
   private JsonOut request(ScrubRun.Scope scope) {
-    version.require(Feature.SCRUB);
     return JsonOut.start()
         .number(
             "request",
@@ -113,7 +109,6 @@ public record ScrubOperations(
 
   /// Reads the runs first, so that the response has all findings of a run that has ended.
   private JsonOut describe(Permissions permissions) {
-    version.require(Feature.SCRUB);
     ScrubRun request = store.request().read();
     ScrubRun cycle = store.cycle().read();
     store.files().read();

@@ -32,7 +32,6 @@ public final class BackupOperations {
   /// @param time the regional clock that supplies commit timestamps
   /// @param windows returns the recovery window of a table with point-in-time recovery; blocks
   ///   briefly
-  /// @param latest returns null until the cluster version allows cuts; blocks
   /// @param leaderMicros returns a commit time after those of all acknowledged writes, or 0 until
   ///   the cluster version allows a backup at one commit time; blocks
   /// @param catalogueLag returns how long a storage node may wait before it reads a change of the
@@ -45,7 +44,7 @@ public final class BackupOperations {
       Clock time,
       RetentionLimits retention,
       Function<Table, RecoveryWindow> windows,
-      Supplier<@Nullable Latest> latest,
+      Latest latest,
       ToLongFunction<Table> leaderMicros,
       Supplier<Duration> catalogueLag) {
     public Backup.Moment at(long micros) {

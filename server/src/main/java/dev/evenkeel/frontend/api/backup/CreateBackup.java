@@ -88,7 +88,6 @@ final class CreateBackup implements Operation.Blocking {
           ApiException.Kind.TABLE_IN_USE,
           "Table is being " + table.status().name().toLowerCase(Locale.ROOT) + ": " + table.name());
     }
-    backups.checkSize(table);
     for (Duration lead : LEADS) {
       @Nullable Backup backup = attempt(table, name, newId, lead);
       if (backup != null) {

@@ -70,26 +70,12 @@ public record RestorableTimes(
       requireInRange(table, time, use == Use.RESTORE_DELETED);
       return at(time);
     }
-    BackupOperations.@Nullable Latest cuts = archive.latest().get();
-    Backup.@Nullable Moment moment = cuts == null ? latestByTime(use) : cuts.of(table, use);
+    Backup.@Nullable Moment moment = archive.latest().of(table, use);
     if (moment == null) {
       throw invalid(
           "The archive does not have the last writes of the deleted table; specify a time, or restore its SYSTEM backup");
     }
     return moment;
-  }
-
-  /// Serves a cluster whose version has no cuts. A leader's clock may be a second ahead.
-  private Backup.@Nullable Moment latestByTime(Use use) {
-    if (use != Use.RESTORE_DELETED) {
-      return at(
-          (use == Use.EXPORT ? Math.ceilDiv(now, SECOND) * SECOND : now / MILLI * MILLI) + SECOND);
-    }
-    return window.gaps().stream()
-        .filter(gap -> gap.to() == Long.MAX_VALUE)
-        .findFirst()
-        .map(end -> at(end.from()))
-        .orElse(null);
   }
 
   private void requireInRange(Table table, long time, boolean isDeleted) {
@@ -119,10 +105,7 @@ public record RestorableTimes(
     if (window.isInGap(time) || isStepUnrecorded) {
       throw invalid(
           "The archive has no log for that time: the table was already deleted, the archive"
-              + " was full or unreachable for too long, or the cluster's clock was set back. 'evenkeel archive verify' lists the gaps"
-              + (archive.latest().get() == null
-                  ? ". After 'evenkeel upgrade finalize', the latest state needs no time"
-                  : ""));
+              + " was full or unreachable for too long, or the cluster's clock was set back. 'evenkeel archive verify' lists the gaps");
     }
     return archive.at(time);
   }

@@ -77,7 +77,6 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
           "Point in time recovery is not enabled for table '" + table.name() + "'");
     }
     BackupOperations.Archive archive = rules.requireArchive();
-    archive.backups().checkSize(table);
     boolean wasDeleted = isDeleted(table);
     Backup.Moment moment =
         RestorableTimes.of(table, recovery, archive)

@@ -6,7 +6,6 @@ import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.Table;
@@ -76,12 +75,6 @@ public final class ItemService {
   /// Wraps a transaction coordinator with admission control.
   public AdmittedTransactions admitted(Coordinator coordinator) {
     return new AdmittedTransactions(coordinator, catalogue, admission, interference, version);
-  }
-
-  /// Whether Query rejects a start key that no item can follow. Nodes of older releases return such
-  /// keys, so clients must be able to use them until the upgrade is finalized.
-  boolean rejectsFinalStartKeys() {
-    return version.allows(Feature.STRICT_START_KEYS);
   }
 
   Expressions expressions() {

@@ -205,9 +205,7 @@ public final class Query implements Operation {
       return new Target(query, condition.partition(), query.of(condition));
     }
     boolean descending = !in.get(SCAN_INDEX_FORWARD, true);
-    if (service.rejectsFinalStartKeys()) {
-      query.rejectFinalKey(startKey, condition, descending);
-    }
+    query.rejectFinalKey(startKey, condition, descending);
     return new Target(query, condition.partition(), query.after(startKey, condition, descending));
   }
 

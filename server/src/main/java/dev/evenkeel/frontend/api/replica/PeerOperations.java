@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.replica;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
@@ -76,7 +75,6 @@ public record PeerOperations(GlobalTables tables, @Nullable LinkFaults faults) {
   }
 
   private JsonOut invite(Members request) {
-    tables.region().version().require(Feature.GLOBAL_TABLES);
     return JsonOut.start()
         .string(
             "token",
@@ -86,7 +84,6 @@ public record PeerOperations(GlobalTables tables, @Nullable LinkFaults faults) {
   }
 
   private JsonOut add(Members request) {
-    tables.region().version().require(Feature.GLOBAL_TABLES);
     PairedRegion peer =
         PeerClient.orFail(
             "of the token",

@@ -3,7 +3,6 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.DerivedState;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.LocalIndex;
@@ -157,9 +156,6 @@ final class CreateTable implements Operation.Blocking {
   Table newTable(Members request, int partitionsMin) {
     rejectUnsupportedFeatures(request);
     TableSpec spec = parse(request);
-    if (request.has(VECTOR_INDEXES)) {
-      policies.version().require(Feature.VECTOR_INDEXES);
-    }
     SortedMap<String, String> tags = TagRules.tags(request.get(TAGS, List.of()));
     long nowMillis = environment.clock().wallMillis();
     @Nullable String policy = request.get(POLICY);

@@ -1,8 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.ResourceMetadata;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
@@ -13,7 +11,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and changes the tags and policies of tables and streams.
-record MetadataStore(TableResolver tables, ClusterVersion version, Clock clock) {
+record MetadataStore(TableResolver tables, Clock clock) {
   /// Keeps a table with many disabled streams within the size of a catalogue entry.
   private static final int STREAMS_CHARS_MAX = 48_000;
 
@@ -59,9 +57,6 @@ record MetadataStore(TableResolver tables, ClusterVersion version, Clock clock) 
   Table with(Table table, @Nullable String label, ResourceMetadata next) {
     if (label == null) {
       return table.withTags(next.tags()).withPolicy(next.policy());
-    }
-    if (!next.equals(ResourceMetadata.NONE)) {
-      version.require(Feature.STREAM_METADATA);
     }
     Table changed = table.withDerivedState(state -> state.withStreamMetadata(label, next));
     if (changed.derivedState().streams().metadata().values().stream()

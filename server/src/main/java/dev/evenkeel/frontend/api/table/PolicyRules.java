@@ -1,8 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.ResourcePolicy;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Arns;
@@ -19,17 +17,11 @@ import dev.evenkeel.frontend.policy.Decision;
 import dev.evenkeel.frontend.policy.Policy;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Validation shared by the resource policy operations. Until an upgrade is finalized, a policy
-/// cannot be enforced. It is then rejected if the server has access keys, and stored without effect
-/// otherwise.
-///
-/// @param requiresAccessKey whether requests currently require an access key
-public record PolicyRules(
-    BooleanSupplier requiresAccessKey, ClusterVersion version, Authorizer authorizer) {
+/// Validation shared by the resource policy operations.
+public record PolicyRules(Authorizer authorizer) {
   static final Shape<String> REVISION_ID = Shape.string(1, 255);
 
   /// The expected revision of a resource without a policy.
@@ -47,14 +39,7 @@ public record PolicyRules(
     String document = PolicyDocument.canonical(text);
     PolicyDocument.checkActions(document, isOfStream);
     Policy parsed = PolicyDocument.parse(document);
-    if (parsed.usesExtendedKeys()) {
-      version.require(Feature.EXTENDED_POLICIES);
-    }
-    if (requiresAccessKey.getAsBoolean()) {
-      version.require(Feature.ACCESS_CONTROL);
-    }
-    @Nullable Map<String, String> ids =
-        version.allowsNow(Feature.ACCESS_CONTROL) ? authorizer.principalIds(parsed) : null;
+    Map<String, String> ids = authorizer.principalIds(parsed);
     if (before != null && before.equals(new ResourcePolicy(document, before.revision(), ids))) {
       return before;
     }

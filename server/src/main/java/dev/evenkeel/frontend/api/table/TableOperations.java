@@ -30,13 +30,13 @@ public final class TableOperations {
     TableWaiter waiter = service.waiter();
     ReplicaChanges replicas = new ReplicaChanges(service, coordination);
 
-    MetadataStore metadata = new MetadataStore(tables, policies.version(), environment.clock());
+    MetadataStore metadata = new MetadataStore(tables, environment.clock());
     List<Operation.Blocking> operations = new ArrayList<>(PlaceholderOperations.operations());
     operations.addAll(
         List.of(
             new CreateTable(service, policies),
             new DescribeTable(tables, json, waiter),
-            new UpdateTable(service, replicas, policies.version(), enforces),
+            new UpdateTable(service, replicas, enforces),
             new DeleteTable(service, replicas),
             new ListTables(tables.catalogue()),
             new TagResource(metadata),

@@ -1,8 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
@@ -84,15 +82,9 @@ final class UpdateTable implements Operation.Blocking {
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ReplicaChanges replicas;
-  private final ClusterVersion version;
   private final boolean enforcesCapacity;
 
-  UpdateTable(
-      TableService service,
-      ReplicaChanges replicas,
-      ClusterVersion version,
-      boolean enforcesCapacity) {
-    this.version = version;
+  UpdateTable(TableService service, ReplicaChanges replicas, boolean enforcesCapacity) {
     this.replicas = replicas;
     this.clock = service.environment().clock();
     this.tables = service.tables();
@@ -152,9 +144,6 @@ final class UpdateTable implements Operation.Blocking {
     capacity.checkQuota(tables.arns().region());
     long nowMillis = clock.wallMillis();
     int count = partitions.count(indexes.requestedForNewIndex());
-    if (vector.creates()) {
-      version.require(Feature.VECTOR_INDEXES);
-    }
     long newIndex =
         indexes.creates() || vector.creates() ? tables.catalogue().newTableId(count) : 0;
     AtomicReference<TableSettings> previous = new AtomicReference<>();

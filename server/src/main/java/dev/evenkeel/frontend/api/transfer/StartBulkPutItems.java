@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.api.transfer;
 
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.text.JsonTree;
@@ -89,7 +88,6 @@ record StartBulkPutItems(TableResolver tables, TransferRequests requests, Runnab
       throw ApiException.validation(
           "Bulk puts need an archive: start the region's nodes with --archive");
     }
-    requests.version().require(Feature.BULK_PUTS);
     Map<String, @Nullable Object> members = request.toTree();
     members.put(TIER.name(), request.get(TIER, "STANDARD"));
     String parameters = JsonTree.write(members);

@@ -2,13 +2,11 @@ package dev.evenkeel.frontend.api.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.table.ResourceIds;
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public record TransferRequests(
     TransferStore transfers,
     Bucket.Resolver buckets,
-    ClusterVersion version,
     BackupOperations.@Nullable Archive archive,
     ResourceIds ids) {
   static final Shape<String> BUCKET = Shape.string(0, 255);
@@ -75,7 +72,6 @@ public record TransferRequests(
       throw ApiException.validation(
           "Exports and imports need an archive: start the region's nodes with --archive");
     }
-    version.require(Feature.TRANSFERS);
     return archive;
   }
 

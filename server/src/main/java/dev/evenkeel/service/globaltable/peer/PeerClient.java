@@ -8,8 +8,6 @@ import dev.evenkeel.platform.environment.PeerTransport;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Sends requests to paired regions. Thread-safe. Methods block.
 ///
@@ -23,9 +21,6 @@ public final class PeerClient {
   private final Pairing pairing;
   private final PeerHistories histories;
   private final Telemetry telemetry;
-
-  /// The IDs of the clusters that could not read a stamped request. Each exchange retries.
-  private final Set<String> unstamped = ConcurrentHashMap.newKeySet();
 
   public PeerClient(
       PeerTransport transport, Pairing pairing, PeerHistories histories, Telemetry telemetry) {
@@ -84,29 +79,21 @@ public final class PeerClient {
   private <R extends PeerMessage> R call(
       PeerTransport.Address to, PeerMessage request, Class<R> expected)
       throws IOException, InterruptedException {
-    CachedRecord<List<Long>> witnessed = histories.of(to.regionId());
-    boolean isOlder = unstamped.contains(to.regionId()) && witnessed.cached().isEmpty();
-    if (histories.isEnabled() && (!isOlder || request instanceof PeerMessage.Exchange)) {
-      try {
-        return expect(to, sendStamped(to, request), expected);
-      } catch (ApiException e) {
-        if (e.kind() != ApiException.Kind.SERIALIZATION) {
-          throw e;
-        }
-        if (!witnessed.read().isEmpty()) {
-          throw new IOException(olderCopy(to.region()), e);
-        }
-        unstamped.add(to.regionId());
+    try {
+      return expect(to, sendStamped(to, request), expected);
+    } catch (ApiException e) {
+      if (e.kind() == ApiException.Kind.SERIALIZATION) {
+        throw new IOException(tooOld(to.region()), e);
       }
+      throw e;
     }
-    return send(to, request, expected);
   }
 
-  /// Explains why a region that has had a history no longer names it.
-  public static String olderCopy(String region) {
-    return "a copy of "
+  /// Explains why a region that does not name its history cannot replicate.
+  public static String tooOld(String region) {
+    return "the cluster version of "
         + region
-        + " from before cluster version 4 cannot replicate; if the region was put back, upgrade it and run 'evenkeel upgrade finalize' there";
+        + " is too old; upgrade that region, and run 'evenkeel upgrade finalize' there";
   }
 
   private PeerMessage sendStamped(PeerTransport.Address to, PeerMessage request)

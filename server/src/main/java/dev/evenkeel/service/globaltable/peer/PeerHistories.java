@@ -2,13 +2,11 @@ package dev.evenkeel.service.globaltable.peer;
 
 import dev.evenkeel.cluster.catalogue.CachedRecord;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.ItemFields;
 import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,15 +22,12 @@ public final class PeerHistories {
   private final SystemTable items;
   private final Catalogue catalogue;
   private final RegionHistory own;
-  private final ClusterVersion version;
   private final Map<String, CachedRecord<List<Long>>> records = new ConcurrentHashMap<>();
 
-  public PeerHistories(
-      SystemTable items, Catalogue catalogue, RegionHistory own, ClusterVersion version) {
+  public PeerHistories(SystemTable items, Catalogue catalogue, RegionHistory own) {
     this.items = items;
     this.catalogue = catalogue;
     this.own = own;
-    this.version = version;
   }
 
   /// Returns the history of this region.
@@ -40,11 +35,7 @@ public final class PeerHistories {
     return own;
   }
 
-  boolean isEnabled() {
-    return version.allows(Feature.REGION_HISTORY);
-  }
-
-  /// Returns a peer's runs, oldest first. They are empty until both regions have cluster version 4.
+  /// Returns a peer's runs, oldest first. They are empty until it has been identified.
   public CachedRecord<List<Long>> of(String regionId) {
     return records.computeIfAbsent(
         regionId,

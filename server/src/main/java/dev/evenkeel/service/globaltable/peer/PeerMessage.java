@@ -32,8 +32,8 @@ public sealed interface PeerMessage {
   /// The key with which the new peer must sign its requests.
   record Paired(String keyId, String secret) implements PeerMessage {}
 
-  /// Wraps every request but [Pair] and [Identify] once both regions have cluster version 4. The
-  /// response is that of the request, or [Unidentified].
+  /// Wraps every request but [Pair] and [Identify]. The response is that of the request, or
+  /// [Unidentified].
   ///
   /// @param run the run of the sending process
   /// @param witnessed the last run of the receiver that the sender has stored, or 0

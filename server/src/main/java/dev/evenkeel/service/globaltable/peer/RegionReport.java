@@ -46,8 +46,7 @@ public record RegionReport(
     return membership == current && confirmedMicros >= 0;
   }
 
-  /// Marks the last report of a replica that was put back. It then counts for no membership, also
-  /// in a region that runs release 0.3.0.
+  /// Marks the last report of a replica that was put back. It then counts for no membership.
   public RegionReport fenced() {
     return new RegionReport(
         FENCED, confirmedMicros, lowestFloor, highestFloor, false, verification, links);

@@ -104,11 +104,8 @@ public final class AvailabilityCommand extends ClientCommand {
             + " measured, "
             + text(report, "unknownWindows")
             + " unknown (no requests were recorded)");
-    switch (text(report, "history")) {
-      case "off" -> print("Only the last minutes are known, because --availability-days is 0.");
-      case "awaiting-finalization" ->
-          print("Only the last minutes are known until you run 'evenkeel upgrade finalize'.");
-      default -> {}
+    if (text(report, "history").equals("off")) {
+      print("Only the last minutes are known, because --availability-days is 0.");
     }
   }
 

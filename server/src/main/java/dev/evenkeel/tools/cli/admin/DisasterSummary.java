@@ -72,8 +72,6 @@ record DisasterSummary(StatusReport status) {
           case "everything" -> "a disaster now would lose all data, because --archive is not set";
           case "unknown" ->
               "a disaster now could lose whole tables: some partitions are not known to be archived";
-          case "awaiting-finalization" ->
-              "the loss in a disaster is shown after 'evenkeel upgrade finalize'";
           default -> null;
         });
   }

@@ -172,23 +172,19 @@ final class StatusScreen {
     String schedule = status.scrub().schedule();
     String verified = status.scrub().verified();
     int findings = status.scrub().findings().size();
-    if (schedule.equals("awaiting-finalization")) {
-      lines.add("  scrub starts after 'evenkeel upgrade finalize'");
-    } else {
-      lines.add(
-          "  scrub"
-              + (schedule.equals("off") ? " is off" : "")
-              + ": "
-              + (verified.isEmpty()
-                  ? "not all data is verified yet"
-                  : "oldest verification " + verified)
-              + (findings == 0
-                  ? ""
-                  : "; "
-                      + findings
-                      + (findings == 1 ? " finding" : " findings")
-                      + ": see 'evenkeel scrub --status'"));
-    }
+    lines.add(
+        "  scrub"
+            + (schedule.equals("off") ? " is off" : "")
+            + ": "
+            + (verified.isEmpty()
+                ? "not all data is verified yet"
+                : "oldest verification " + verified)
+            + (findings == 0
+                ? ""
+                : "; "
+                    + findings
+                    + (findings == 1 ? " finding" : " findings")
+                    + ": see 'evenkeel scrub --status'"));
   }
 
   /// A short lag is normal after a restart, and harmless.

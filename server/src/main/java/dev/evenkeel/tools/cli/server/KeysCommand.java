@@ -5,7 +5,6 @@ import dev.evenkeel.config.EncryptionSettings;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.Issuer;
@@ -60,11 +59,6 @@ public final class KeysCommand {
 
     abstract void run(AccessKeys keys) throws IOException, CommandException;
 
-    /// Returns the feature that the cluster version must allow, if any.
-    @Nullable Feature feature() {
-      return null;
-    }
-
     /// A key in a new directory would seem to work, because the real server may accept any key.
     private void requireDirectory(Settings settings) throws CommandException {
       boolean isNamed = settings.isConfigured(ServerSettings.DATA_DIR);
@@ -88,10 +82,6 @@ public final class KeysCommand {
       Settings settings = options.read(context);
       requireDirectory(settings);
       try {
-        @Nullable Feature needed = feature();
-        if (needed != null) {
-          launcher.require(needed, settings);
-        }
         run(launcher.accessKeys(settings));
       } catch (IOException e) {
         throw CommandException.failure(String.valueOf(e.getMessage()));
@@ -138,11 +128,6 @@ public final class KeysCommand {
     Add(Launcher launcher, CommandContext context) {
       super(launcher, context);
       this.context = context;
-    }
-
-    @Override
-    @Nullable Feature feature() {
-      return policy == null ? null : Feature.ACCESS_CONTROL;
     }
 
     @Override
@@ -225,11 +210,6 @@ public final class KeysCommand {
   private static final class RotateIam extends KeysSubcommand {
     RotateIam(Launcher launcher, CommandContext context) {
       super(launcher, context);
-    }
-
-    @Override
-    Feature feature() {
-      return Feature.SECRET_ROTATION;
     }
 
     @Override

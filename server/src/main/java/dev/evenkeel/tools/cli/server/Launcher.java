@@ -2,7 +2,6 @@ package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.platform.encryption.KeyCensus;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -44,9 +43,6 @@ public interface Launcher {
   /// @return whether the dump is complete
   boolean dump(List<Path> directories, Path output, Consumer<String> report)
       throws CommandException;
-
-  /// Fails if the data directory belongs to a cluster that has not enabled the feature yet.
-  default void require(Feature feature, Settings settings) throws CommandException {}
 
   /// Restores a lost node's access keys from the archive, and makes a new data directory begin this
   /// restore before it serves clients, even after a crash. [Running#restore] then only describes

@@ -12,7 +12,6 @@ import { linkTo } from '../route.js';
 const UNBOUNDED = {
   everything: ['All data', 'Start the cluster with --archive to be able to restore it after losing all nodes.'],
   unknown: ['Unknown', 'Some partitions are not known to be archived, so whole tables could be lost.'],
-  'awaiting-finalization': ['Unknown', "It is shown after 'evenkeel upgrade finalize'."],
 };
 
 /** @param {{ status: Polled }} props */

@@ -16,7 +16,7 @@ import { Finder, matching } from '../tables.js';
 /** @typedef {import('../poll.js').Polled} Polled */
 
 /** @type {Record<string, string>} */
-const SCHEDULES = { 'off': 'Scheduled scrubs are off.', 'awaiting-finalization': 'Scrub starts when the upgrade is finalized.' };
+const SCHEDULES = { 'off': 'Scheduled scrubs are off.' };
 
 /** @param {any} [table] a description; absent for the whole cluster @returns {Plan} */
 const scrub = (table) => ({

@@ -2,7 +2,6 @@ package dev.evenkeel.control.autoadmin.scaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.Usage;
@@ -224,7 +223,6 @@ final class AutoScalingTest {
 
   @Test
   void scheduledActionsMoveTheBoundsOnceEach() {
-    new ClusterVersion(items).raise(new ClusterVersion.State(4, 4));
     ScheduledAction busy = scheduled("busy", "rate(1 hour)", 500L, null);
     ScheduledAction quiet = scheduled("quiet", "rate(90 minutes)", null, 80L);
     scalingStore.change(
@@ -306,10 +304,8 @@ final class AutoScalingTest {
         .contains("\"NumberOfDecreasesToday\":1");
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {3, 4})
-  void fromVersion4CapacityMayLeaveTheBoundsUntilTheyAreSetAgain(int version) {
-    new ClusterVersion(items).raise(new ClusterVersion.State(version, version));
+  @Test
+  void capacityMayLeaveTheBoundsUntilTheyAreSetAgain() {
     minute(65);
     tables.call(
         "UpdateTable",
@@ -317,7 +313,7 @@ final class AutoScalingTest {
     tables.settle();
     scaling.onMinute(Map.of(), 60, _ -> true);
     tables.settle();
-    assertThat(units()).isEqualTo(version == 4 ? 3 : MIN);
+    assertThat(units()).isEqualTo(3);
     scalingStore.change(writes("tab"), before -> before.withNewBounds(before.target()));
     minute(0);
     assertThat(units()).isEqualTo(MIN);
