@@ -111,7 +111,8 @@ public final class BackupSettings {
     }
     reader.setDefault(ARCHIVE_MAX, 0L);
     reader.setDefault(PREVIOUS_ARCHIVE, "");
-    if (reader.find(RESTORE_SOURCES_ENDPOINT) instanceof URI endpoint) {
+    if (reader.isSet(RESTORE_SOURCES_ENDPOINT)) {
+      URI endpoint = reader.get(RESTORE_SOURCES_ENDPOINT);
       Map<String, RestoreSource> sources = new TreeMap<>(reader.get(RESTORE_SOURCES));
       sources.replaceAll((_, source) -> source.orAt(endpoint));
       reader.set(RESTORE_SOURCES, sources);

@@ -52,8 +52,8 @@ public final class EncryptionSettings {
         List.of(ENCRYPTION_KEYS, BackupSettings.RESTORE_SOURCES_KEYS)) {
       if (reader.get(key) instanceof KeySource.File(var path)) {
         for (var places : List.of(stored, reader.get(IntegrationSettings.BUCKETS))) {
-          if (BucketSettings.exposing(places, new ArchiveLocation.Directory(path))
-              instanceof String place) {
+          String place = BucketSettings.exposing(places, new ArchiveLocation.Directory(path));
+          if (place != null) {
             throw reader.error(key, " must not be inside " + place);
           }
         }

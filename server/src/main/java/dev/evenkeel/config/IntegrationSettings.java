@@ -115,13 +115,15 @@ public final class IntegrationSettings {
     reader.set(BUCKETS, buckets);
     var data = new ArchiveLocation.Directory(reader.get(ServerSettings.DATA_DIR));
     for (ArchiveLocation secret : List.of(reader.get(BackupSettings.ARCHIVE), data)) {
-      if (BucketSettings.exposing(buckets, secret) instanceof String name) {
+      @Nullable String name = BucketSettings.exposing(buckets, secret);
+      if (name != null) {
         throw reader.error(
             BUCKETS, ": " + name + " must be separate from the archive and the data directory");
       }
     }
     for (RestoreSource source : reader.get(BackupSettings.RESTORE_SOURCES).values()) {
-      if (BucketSettings.exposing(buckets, source.location()) instanceof String name) {
+      @Nullable String name = BucketSettings.exposing(buckets, source.location());
+      if (name != null) {
         throw reader.error(BackupSettings.RESTORE_SOURCES, " must not be inside " + name);
       }
     }

@@ -6,6 +6,7 @@ import static dev.evenkeel.config.SettingKey.value;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// The settings of the process: its address, its directory, its memory and its supervision.
 public final class ServerSettings {
@@ -82,7 +83,8 @@ public final class ServerSettings {
   /// Only `start` checks this rule. Other commands in the same container see the environment
   /// variable, but not the flag `--node`.
   public static Duration stopWait(Settings settings) throws CommandException {
-    if (settings.shown().get(STOP_WAIT.name()) instanceof SettingValue value
+    @Nullable SettingValue value = settings.shown().get(STOP_WAIT.name());
+    if (value != null
         && !settings.get(STOP_WAIT).isZero()
         && !settings.isConfigured(NodeSettings.NODE)) {
       throw value.error(" applies only to a node of a multi-node cluster; pass --node");

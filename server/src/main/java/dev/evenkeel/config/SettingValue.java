@@ -186,7 +186,8 @@ public record SettingValue(String source, String value) {
 
   /// Parses an HTTP URL. The error does not repeat it, because it may contain a secret.
   public URI url() throws CommandException {
-    if (httpUrl(value.strip()) instanceof URI url) {
+    @Nullable URI url = httpUrl(value.strip());
+    if (url != null) {
       return url;
     }
     throw error(": expected a URL that begins with http:// or https://");
@@ -202,7 +203,8 @@ public record SettingValue(String source, String value) {
 
   /// Parses the URL of an object store. The error does not repeat it either.
   URI storeUrl() throws CommandException {
-    if (httpUrl(value) instanceof URI url
+    @Nullable URI url = httpUrl(value);
+    if (url != null
         && url.getRawUserInfo() == null
         && url.getRawQuery() == null
         && url.getRawFragment() == null) {

@@ -64,11 +64,11 @@ public final class SettingsReader {
     for (SettingKey<?> key : SettingTopic.allKeys()) {
       // Parses the value first, because the advice to use the variable suits only a valid one.
       var _ = find(key);
-      if (flags.get(key.name()) instanceof String flag) {
-        key.requireNoSecretIn(flag);
+      if (flags.containsKey(key.name())) {
+        key.requireNoSecretIn(flags.get(key.name()));
       }
-      if (configured(key) instanceof SettingValue value) {
-        shown.put(key.name(), value.part(key.withoutSecrets(value)));
+      if (isSet(key)) {
+        shown.put(key.name(), value(key).part(key.withoutSecrets(value(key))));
       }
     }
     return new Settings(values, member, buckets, secrets, shown);

@@ -85,8 +85,8 @@ public final class LiveSettings implements ProcessSettings {
   }
 
   <T> @Nullable T find(SettingKey<T> key) {
-    return (overriding.get(key.name()) instanceof Overriding found ? found.settings : own)
-        .find(key);
+    @Nullable Overriding found = overriding.get(key.name());
+    return (found == null ? own : found.settings).find(key);
   }
 
   <T> Supplier<T> follow(SettingKey<T> key) {

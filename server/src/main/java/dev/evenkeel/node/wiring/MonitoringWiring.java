@@ -72,12 +72,12 @@ public record MonitoringWiring(
       LiveSettings live,
       Function<URI, AlarmReceiver> webhookAt,
       Function<URI, AlarmReceiver> alertmanagerAt) {
-    return () ->
-        new AlarmReceivers(
-            live.find(MonitoringSettings.ALARM_WEBHOOK) instanceof URI url
-                ? webhookAt.apply(url)
-                : null,
-            live.get(MonitoringSettings.ALERTMANAGER).stream().map(alertmanagerAt).toList());
+    return () -> {
+      @Nullable URI webhook = live.find(MonitoringSettings.ALARM_WEBHOOK);
+      return new AlarmReceivers(
+          webhook == null ? null : webhookAt.apply(webhook),
+          live.get(MonitoringSettings.ALERTMANAGER).stream().map(alertmanagerAt).toList());
+    };
   }
 
   public static Supplier<MonitoringOptions> options(
