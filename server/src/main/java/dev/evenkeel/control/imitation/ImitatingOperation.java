@@ -62,7 +62,8 @@ record ImitatingOperation(
   }
 
   private void requireOlderTable(Members request, Reply reply) {
-    if (table(request, "TableName") instanceof Table table && transitions.isNew(table)) {
+    @Nullable Table table = table(request, "TableName");
+    if (table != null && transitions.isNew(table)) {
       throw table.visibleStatus() == Table.Status.CREATING
           ? ApiException.of(ApiException.Kind.TABLE_NOT_FOUND, "Table not found: " + table.name())
           : ApiException.of(
@@ -73,7 +74,8 @@ record ImitatingOperation(
   }
 
   private void showNewTable(Members request, Map<String, Object> object) {
-    if (table(request, "TableName") instanceof Table table && transitions.isNew(table)) {
+    @Nullable Table table = table(request, "TableName");
+    if (table != null && transitions.isNew(table)) {
       object.replace("ContinuousBackupsStatus", "DISABLED");
     }
   }
@@ -82,7 +84,8 @@ record ImitatingOperation(
   private void requireAvailable(Members request, Reply reply) {
     String arn = Objects.requireNonNull(request.text("BackupArn"));
     try {
-      if (backups.find(arn.substring(arn.lastIndexOf('/') + 1)) instanceof Backup backup
+      @Nullable Backup backup = backups.find(arn.substring(arn.lastIndexOf('/') + 1));
+      if (backup != null
           && backup.arn().equals(arn)
           && !(backup.type() == Backup.Type.SYSTEM && name().equals("DeleteBackup"))
           && transitions.isCreating(backup)) {
@@ -103,10 +106,11 @@ record ImitatingOperation(
 
   /// The operation reports a missing table, and one without point-in-time recovery.
   private void requireLongPeriod(Members request, Reply reply) {
+    @Nullable Table table = table(request, "TableArn");
     if ("INCREMENTAL_EXPORT".equals(request.text("ExportType"))
         && request.find("IncrementalExportSpecification") instanceof Members period
         && period.find("ExportFromTime") instanceof Long from
-        && table(request, "TableArn") instanceof Table table
+        && table != null
         && table.settings().recovery() != null) {
       long to =
           period.find("ExportToTime") instanceof Long end ? end : environment.clock().wallMillis();
@@ -121,19 +125,19 @@ record ImitatingOperation(
 
   private void changeInsights(Members request, Reply reply) {
     boolean enables = "ENABLE".equals(request.text("ContributorInsightsAction"));
-    if (table(request, "TableName") instanceof Table table
-        && target(table, request.text("IndexName")) instanceof Long id
-        && (enables || table.settings().insights().containsKey(id))) {
+    Table table = tables.named(Objects.requireNonNull(request.text("TableName")));
+    @Nullable Long id = target(table, request.text("IndexName"));
+    if (id != null && (enables || table.settings().insights().containsKey(id))) {
       transitions.beginInsightsChange(id, enables);
     }
     operation.run(request, reply);
   }
 
   private void showInsights(Map<String, Object> object) {
-    if (object.get("TableName") instanceof String name
-        && tables.find(name) instanceof Table table
-        && target(table, (String) object.get("IndexName")) instanceof Long id
-        && transitions.isChangingInsights(id)) {
+    @Nullable Table table =
+        object.get("TableName") instanceof String name ? tables.find(name) : null;
+    @Nullable Long id = table == null ? null : target(table, (String) object.get("IndexName"));
+    if (id != null && transitions.isChangingInsights(id)) {
       object.replace("ContributorInsightsStatus", "ENABLED", "ENABLING");
       object.replace("ContributorInsightsStatus", "DISABLED", "DISABLING");
     }
@@ -144,7 +148,8 @@ record ImitatingOperation(
     if (index == null) {
       return table.id();
     }
-    return table.derivedState().index(index) instanceof TableIndex found ? found.id() : null;
+    @Nullable TableIndex found = table.derivedState().index(index);
+    return found == null ? null : found.id();
   }
 
   /// An empty page follows each page with records.
