@@ -7,15 +7,13 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.ZipException;
 
 /// Decompresses a gzip file, which is a sequence of possibly empty members (RFC 1952, section 2.2).
 ///
 /// The JDK's stream treats a damaged header after the first member as the end of the file, and so
-/// drops the rest without an error. It therefore only checks each header, and all damage is a
-/// `ZipException` or an `EOFException`.
+/// drops the rest without an error. Here all damage is a `ZipException` or an `EOFException`.
 public final class GzipMembers extends BulkInputStream {
   /// Most requests have one member. Tools that compress 64 KB blocks separately produce a few
   /// hundred for a large body.
@@ -23,12 +21,21 @@ public final class GzipMembers extends BulkInputStream {
 
   private static final int BUFFER_BYTES = 64 << 10;
 
-  private static final byte MEMBER_START = 0x1f;
+  private static final int MAGIC = 0x8b1f;
+  private static final int DEFLATE = 8;
+  private static final int HEADER_CRC = 2;
+  private static final int EXTRA = 4;
+  private static final int NAME = 8;
+  private static final int COMMENT = 16;
+
+  /// The modification time, extra flags and operating system.
+  private static final int IGNORED_BYTES = 6;
 
   private final InputStream source;
   private final boolean isRequest;
   private final Inflater inflater = new Inflater(true);
   private final CRC32 crc = new CRC32();
+  private final CRC32 headerCrc = new CRC32();
 
   /// The compressed bytes that have been read but not consumed. The inflater advances its position.
   private final ByteBuffer input;
@@ -89,30 +96,39 @@ public final class GzipMembers extends BulkInputStream {
 
   /// Reads the header of the next member. Returns false if there is none.
   private boolean begin() throws IOException {
-    boolean isAtMember = hasInput() && input.get(input.position()) == MEMBER_START;
-    if (!isAtMember && members > 0 && (isRequest || skipPadding())) {
-      return false;
-    }
-    if (!isAtMember) {
+    headerCrc.reset();
+    int magic = (hasInput() ? next() : 0) | (hasInput() ? next() : 0) << 8;
+    if (magic != MAGIC) {
+      if (members > 0 && (isRequest || (magic == 0 && skipPadding()))) {
+        return false;
+      }
       throw new ZipException("gzip member " + (members + 1) + " has an invalid header");
     }
     if (++members > REQUEST_MEMBERS_MAX && isRequest) {
       throw new ZipException("more than " + REQUEST_MEMBERS_MAX + " members");
     }
-    // The constructor reads and checks the header.
-    new GZIPInputStream(new Header(), 1).close();
+    if (next() != DEFLATE) {
+      throw new ZipException("unknown compression method");
+    }
+    skipFields(next());
     crc.reset();
     inflater.reset();
     return true;
   }
 
-  /// Supplies one byte at a time, so that its reader cannot take any of the compressed data.
-  private final class Header extends BulkInputStream {
-    @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-      requireInput();
-      into[offset] = input.get();
-      return 1;
+  private void skipFields(int flags) throws IOException {
+    skip(IGNORED_BYTES);
+    if ((flags & EXTRA) != 0) {
+      skip(next16());
+    }
+    if ((flags & NAME) != 0) {
+      skipString();
+    }
+    if ((flags & COMMENT) != 0) {
+      skipString();
+    }
+    if ((flags & HEADER_CRC) != 0) {
+      require((headerCrc.getValue() & 0xffff) == next16());
     }
   }
 
@@ -148,13 +164,31 @@ public final class GzipMembers extends BulkInputStream {
     }
   }
 
-  private long next32() throws IOException {
-    long value = 0;
-    for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
-      requireInput();
-      value |= Byte.toUnsignedLong(input.get()) << shift;
-    }
+  private int next() throws IOException {
+    requireInput();
+    int value = Byte.toUnsignedInt(input.get());
+    headerCrc.update(value);
     return value;
+  }
+
+  private int next16() throws IOException {
+    return next() | next() << 8;
+  }
+
+  private long next32() throws IOException {
+    return next16() | (long) next16() << 16;
+  }
+
+  private void skip(int count) throws IOException {
+    for (int i = 0; i < count; i++) {
+      next();
+    }
+  }
+
+  private void skipString() throws IOException {
+    while (next() != 0) {
+      // Skip to the terminating zero byte.
+    }
   }
 
   @Override
