@@ -2,7 +2,6 @@ package dev.evenkeel.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.ReservedPort;
@@ -127,9 +126,7 @@ public final class ServerProcess implements AutoCloseable {
     builder.environment().keySet().removeIf(name -> name.startsWith("EVENKEEL_"));
     // Turn off throughput limits, so that tests run as fast as the machine allows.
     builder.environment().put("EVENKEEL_CAPACITY", "count");
-    if (Feature.SCRUB.isIn(executable.version())) {
-      builder.environment().put("EVENKEEL_SCRUB_INTERVAL", "15s");
-    }
+    builder.environment().put("EVENKEEL_SCRUB_INTERVAL", "15s");
     if (!network.equals(ProcessNetwork.LOCAL)) {
       builder.environment().put("EVENKEEL_ALLOW_PLAINTEXT", "clients,nodes");
     }
