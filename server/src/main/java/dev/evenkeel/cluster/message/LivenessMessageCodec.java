@@ -102,7 +102,7 @@ final class LivenessMessageCodec {
     if (heartbeat.trustedMicros() != 0) {
       out.varint(TRUSTED_MICROS, heartbeat.trustedMicros());
     }
-    if (report.map() != NodeReport.MapRole.LEGACY) {
+    if (report.map() != NodeReport.MapRole.UNKNOWN) {
       out.varint(ROLE, report.map().number());
     }
   }

@@ -54,7 +54,7 @@ public record NodeReport(
           0,
           new TreeMap<>(),
           new TreeMap<>(),
-          MapRole.LEGACY,
+          MapRole.UNKNOWN,
           false,
           null,
           0,
@@ -76,7 +76,7 @@ public record NodeReport(
   /// How a node learns where partitions are. The numbers are the wire values.
   public enum MapRole {
     /// The role of a node that has not reported yet. It receives routes but cannot be queried.
-    LEGACY(0),
+    UNKNOWN(0),
     /// Receives routes from leaders and serves queries from other nodes.
     SERVER(1),
     /// Queries the nodes that keep the map.
@@ -92,12 +92,12 @@ public record NodeReport(
       return number;
     }
 
-    /// Decodes a wire value. Unknown values map to [#LEGACY].
+    /// Decodes a wire value. Unknown values map to [#UNKNOWN].
     static MapRole of(int number) {
       return switch (number) {
         case 1 -> SERVER;
         case 2 -> CLIENT;
-        default -> LEGACY;
+        default -> UNKNOWN;
       };
     }
   }

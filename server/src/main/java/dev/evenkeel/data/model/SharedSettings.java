@@ -143,9 +143,6 @@ public record SharedSettings(
     return indexes.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
   }
 
-  public boolean hasVectorIndex() {
-    return indexes.stream().anyMatch(index -> index.definition.vector() != null);
-  }
 
   /// Returns the attributes of all keys.
   public List<KeySchema.KeyAttribute> definitions() {
