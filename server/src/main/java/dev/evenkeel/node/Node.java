@@ -4,15 +4,12 @@ import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.CapacitySettings;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
-import dev.evenkeel.config.RepairSettings;
 import dev.evenkeel.config.SecuritySettings;
 import dev.evenkeel.config.ServerSettings;
-import dev.evenkeel.config.ServerTls;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.startup.StartSequence;
-import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.control.trigger.TriggerOptions;
@@ -23,13 +20,8 @@ import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
-import dev.evenkeel.frontend.http.AllowedOrigins;
 import dev.evenkeel.frontend.http.Backend;
-import dev.evenkeel.frontend.http.HttpEndpoint;
-import dev.evenkeel.frontend.http.HttpOptions;
 import dev.evenkeel.frontend.http.NodeState;
-import dev.evenkeel.frontend.http.Starting;
-import dev.evenkeel.frontend.http.TrustedProxies;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.access.AccessRules;
 import dev.evenkeel.node.access.KeyTasks;
@@ -38,7 +30,7 @@ import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.DirectoryStart;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.directory.ReceiverFile;
-import dev.evenkeel.node.endpoint.FileDescriptorLimit;
+import dev.evenkeel.node.endpoint.ClientPort;
 import dev.evenkeel.node.endpoint.PeerGate;
 import dev.evenkeel.node.endpoint.ServingState;
 import dev.evenkeel.node.topology.MultiProcessTopology;
@@ -52,12 +44,12 @@ import dev.evenkeel.node.wiring.GlobalWiring;
 import dev.evenkeel.node.wiring.LiveSettings;
 import dev.evenkeel.node.wiring.MonitoringWiring;
 import dev.evenkeel.node.wiring.NodeEncryption;
+import dev.evenkeel.node.wiring.ScrubWiring;
 import dev.evenkeel.node.wiring.SettingsWiring;
 import dev.evenkeel.node.wiring.TriggerWiring;
 import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
-import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.IdleMemory;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.runtime.S3ObjectStore;
@@ -67,24 +59,19 @@ import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Logs;
-import dev.evenkeel.platform.telemetry.Repeats;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.globaltable.GlobalTables;
-import dev.evenkeel.service.globaltable.send.SendOptions;
-import dev.evenkeel.service.scrub.ScrubOptions;
 import dev.evenkeel.testserver.InitDirectory;
 import dev.evenkeel.testserver.LocalRegions;
 import dev.evenkeel.testserver.ResettableServer;
 import dev.evenkeel.tools.cli.server.Launcher;
-import dev.evenkeel.tools.client.HttpPeerTransport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -102,20 +89,17 @@ final class Node implements LocalRegions.Node {
 
   private static final String STOPPED_EARLY = "the node was stopped during startup";
 
-  /// How long in-flight requests may drain. Together with the leadership transfer, this leaves
-  /// enough of the five-second shutdown budget to flush the store.
-  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
-
   private final Settings settings;
   private final NodeEncryption encryption;
   private final LiveSettings live;
   private final Supplier<AlarmReceivers> receivers;
   private final StorageOptions storage;
+  private final ClientPort port;
 
   /// Null unless the process runs several regions.
   private final @Nullable LocalRegions neighbours;
 
-  /// Owns the endpoint if the server can be reset; otherwise null.
+  /// Null unless the server can be reset.
   private final @Nullable ResettableServer resettable;
 
   private final Lifecycle lifecycle = new Lifecycle();
@@ -137,20 +121,21 @@ final class Node implements LocalRegions.Node {
   private @Nullable EncryptedStore encrypted;
   private volatile @Nullable AccessKeys keys;
   private volatile @Nullable AccessRules rules;
-  private volatile @Nullable EndpointTls tls;
-  private volatile @Nullable HttpEndpoint endpoint;
 
   private volatile @Nullable GlobalTables globalTables;
   private volatile @Nullable Iam identities;
-  private volatile @Nullable Backend backend;
 
   private Node(
-      Settings settings, @Nullable LocalRegions neighbours, @Nullable ResettableServer resettable)
+      Settings settings,
+      InetSocketAddress bind,
+      @Nullable LocalRegions neighbours,
+      @Nullable ResettableServer resettable)
       throws CommandException {
     this.encryption = new NodeEncryption(settings);
     this.resettable = resettable;
     this.neighbours = neighbours;
     this.settings = settings;
+    this.port = new ClientPort(settings, bind, resettable, lifecycle);
     this.live = new LiveSettings(settings);
     this.storage = SettingsWiring.storage(live, ArchiveWiring.storage(settings));
 
@@ -170,7 +155,8 @@ final class Node implements LocalRegions.Node {
       @Nullable ResettableServer resettable,
       Consumer<Runnable> stoppable)
       throws CommandException {
-    Node node = new Node(settings, neighbours, resettable);
+    InetSocketAddress bind = new InetSocketAddress(address, settings.port());
+    Node node = new Node(settings, bind, neighbours, resettable);
     AutoCloseable flushLog = Logs::flush;
     node.lifecycle.add(flushLog);
     stoppable.accept(node::close);
@@ -183,7 +169,7 @@ final class Node implements LocalRegions.Node {
     }
     boolean opened = false;
     try {
-      node.openComponents(new InetSocketAddress(address, settings.port()));
+      node.openComponents(bind);
       opened = node.opener.getAndSet(null) != null;
       if (!opened) {
         throw CommandException.failure(node.stopReason(STOPPED_EARLY));
@@ -237,7 +223,7 @@ final class Node implements LocalRegions.Node {
     @Nullable PendingRestore pending = files == null ? null : files.prepare();
     MemberSettings member = settings.member();
     AccessRules access = checkAccess(bind, directory, pending != null);
-    tls = openTls();
+    port.loadCertificate();
     AccessKeys accessKeys = openKeys();
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
@@ -248,10 +234,9 @@ final class Node implements LocalRegions.Node {
     Diagnostics diagnostics = new Diagnostics(settings, telemetry, topology.zones(), accessKeys);
     // A cluster member may wait a long time for a quorum and must pass liveness probes meanwhile. A
     // single process opens its port last, because scripts wait for the port.
-    @Nullable HttpEndpoint early =
-        member == null
-            ? null
-            : openStarting(bind, access.starting(accessKeys, topology, diagnostics));
+    if (member != null) {
+      port.openStarting(access.starting(accessKeys, topology, diagnostics), telemetry);
+    }
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology, neighbours);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened =
@@ -283,7 +268,7 @@ final class Node implements LocalRegions.Node {
     keyTasks.applyRecordedRemovals(environment.tasks());
     access.requireKeysIfEverUsed(accessKeys, topology, environment.tasks());
     loadInitialTables(database);
-    serve(started, early, bind, locked == null ? null : directory);
+    port.serve(started, locked == null ? null : directory);
     database.announceServing();
     start.onServing(database.nodes()::replicas);
     watch.started();
@@ -367,7 +352,9 @@ final class Node implements LocalRegions.Node {
     RealEnvironment environment = opened.environment();
     AccessKeys accessKeys = Objects.requireNonNull(keys);
     Clock time = agreedTime(opened);
-    MonitoringWiring monitoring = startMonitoring(database, environment, runner);
+    MonitoringWiring monitoring =
+        new MonitoringWiring(settings, environment, address(), port.tls());
+    monitoring.start(database, runner, telemetry);
     encryption.start(runner, encrypted, accessKeys);
     if (objects instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
@@ -387,16 +374,6 @@ final class Node implements LocalRegions.Node {
     runner.start(
         BackgroundTask.every(
             "yielding-threads", YieldingThreads.POLL_INTERVAL, new YieldingThreads()::poll));
-  }
-
-  private HttpEndpoint openStarting(InetSocketAddress bind, Starting state) throws IOException {
-    return lifecycle.add(
-        HttpEndpoint.openStarting(httpOptions(bind), state, telemetry, RealEnvironment.CLOCK));
-  }
-
-  private @Nullable EndpointTls openTls() throws IOException, CommandException {
-    @Nullable ServerTls files = settings.tls();
-    return files == null ? null : EndpointTls.open(files.certificate(), files.key());
   }
 
   private AccessKeys openKeys() throws IOException {
@@ -425,30 +402,9 @@ final class Node implements LocalRegions.Node {
   private NodeState startHealthMonitor(
       Database database, Topology topology, RealEnvironment environment, TaskRunner runner) {
     RegionStatus status = database.status(settings.region(), topology.zones());
-    HealthMonitor monitor =
-        new HealthMonitor(
-            () -> status.health().report(database.verdicts().recent()),
-            problem -> LOGGER.log(System.Logger.Level.WARNING, problem),
-            recovery -> LOGGER.log(System.Logger.Level.INFO, recovery));
-
-    environment
-        .tasks()
-        .fork(
-            "first-health-check",
-            () -> {
-              monitor.runOnce();
-              runner.start(
-                  BackgroundTask.every(
-                      "health-monitor", HealthMonitor.POLL_INTERVAL, monitor::runOnce));
-            });
-    status.registerGauges(telemetry);
-    telemetry.gauge(
-        "region.sound",
-        "1 if the region's health verdict is sound, else 0.",
-        () -> monitor.isHealthy() ? 1 : 0);
     return new ServingState(
         status,
-        monitor,
+        ServingState.startMonitor(status, database, environment, runner, telemetry),
         database,
         settings.get(SecuritySettings.PRIVATE_MONITORING),
         resettable != null,
@@ -470,55 +426,6 @@ final class Node implements LocalRegions.Node {
       resettable.onInitFailure(e);
     }
     database.onInitialized();
-  }
-
-  /// @param early the endpoint, if it was opened before the database
-  /// @param directory the data directory, or null if none is used
-  private void serve(
-      Backend started,
-      @Nullable HttpEndpoint early,
-      InetSocketAddress bind,
-      @Nullable Path directory)
-      throws IOException {
-    if (resettable != null) {
-      ResettableServer.Guarded guarded = resettable.guard(started);
-      backend = guarded.backend();
-      endpoint =
-          resettable.serve(
-              httpOptions(bind),
-              guarded,
-              () -> {
-                if (directory != null) {
-                  DataDirectory.clearAtNextOpening(directory);
-                }
-              });
-      return;
-    }
-    backend = started;
-    if (early != null) {
-      early.serve(started);
-    }
-    // An early endpoint is added a second time, so that it closes before the database.
-    endpoint = lifecycle.add(early == null ? HttpEndpoint.open(httpOptions(bind), started) : early);
-  }
-
-  private MonitoringWiring startMonitoring(
-      Database database, RealEnvironment environment, TaskRunner runner) throws IOException {
-    @Nullable EndpointTls certificates = tls;
-    MonitoringWiring monitoring =
-        new MonitoringWiring(settings, environment, address(), certificates);
-    monitoring.start(database, runner, telemetry);
-    runner.start(
-        BackgroundTask.every(
-            "log-summaries",
-            Repeats.QUIET,
-            () -> Logs.summarize(environment.clock().wallMillis())));
-    if (certificates != null) {
-      runner.start(
-          BackgroundTask.every(
-              "certificate-reloader", EndpointTls.POLL_INTERVAL, certificates::poll));
-    }
-    return monitoring;
   }
 
   /// A failure, such as a full disk, must not keep the data from being read.
@@ -582,7 +489,7 @@ final class Node implements LocalRegions.Node {
 
     return new Database.Options(
         settings.region(),
-        new TableOperations.Endpoint(this::hostAndPort, this::needsSignature),
+        new TableOperations.Endpoint(port::hostAndPort, this::needsSignature),
         telemetry,
         ArchiveWiring.log(settings),
         storage,
@@ -597,15 +504,11 @@ final class Node implements LocalRegions.Node {
                 encryption.openSources(lifecycle)),
         encryption.status(encrypted),
         opened.affiliation(),
-        new ScrubOptions(
-            settings.get(RepairSettings.SCRUB_INTERVAL),
-            settings.get(RepairSettings.SCRUB_MAX),
-            settings.isConfigured(RepairSettings.SCRUB_MAX),
-            ScrubOptions.POLL_INTERVAL),
+        ScrubWiring.options(settings),
         opened.repairs(),
         MonitoringWiring.options(live, receivers, Logs.THRESHOLD),
         iam,
-        globalOptions(agreedTime(opened)),
+        GlobalWiring.options(settings, neighbours, agreedTime(opened), lifecycle),
         triggers,
         VectorMemory.Limits.of(RealEnvironment.heap().vectors().capacity()),
         CrashGuard.PAUSES,
@@ -616,19 +519,6 @@ final class Node implements LocalRegions.Node {
 
   private static Clock agreedTime(Topology.Opened opened) {
     return opened.nodes().getFirst().peers().agreedTime();
-  }
-
-  private GlobalWiring.Options globalOptions(Clock time) {
-    HttpPeerTransport transport =
-        lifecycle.add(new HttpPeerTransport(() -> Instant.ofEpochMilli(time.wallMillis())));
-    SendOptions sending = SendOptions.ofScrubRate(settings.get(RepairSettings.SCRUB_MAX));
-    return neighbours == null
-        ? new GlobalWiring.Options(transport, GlobalTables.Timing.DEFAULT, sending, null)
-        : new GlobalWiring.Options(
-            neighbours.transport(settings.region(), transport),
-            GlobalTables.Timing.LOCAL,
-            sending,
-            neighbours.faults());
   }
 
   /// The regions of one process keep their access keys in the directory that contains them all.
@@ -647,31 +537,8 @@ final class Node implements LocalRegions.Node {
   }
 
   @Override
-  public Backend backend() {
-    return Objects.requireNonNull(backend);
-  }
-
-  @Override
   public CompletableFuture<Optional<String>> stopped() {
     return stopped;
-  }
-
-  private HttpOptions httpOptions(InetSocketAddress bind) {
-    HttpOptions options = HttpOptions.of(bind, settings.region());
-    return options
-        .withTls(tls)
-        .withRootStatus(settings.get(TestSettings.ROOT_STATUS))
-        .withOrigins(new AllowedOrigins(settings.get(SecuritySettings.CORS_ORIGIN)))
-        .withProxies(new TrustedProxies(settings.secrets().ofProxies()))
-        .withLimits(FileDescriptorLimit.fit(options.limits()))
-        .withTimeouts(options.timeouts().withDrain(DRAIN_TIMEOUT));
-  }
-
-  private String hostAndPort() {
-    InetSocketAddress address = address();
-    @Nullable String certified = certifiedHost();
-    String host = certified == null ? address.getAddress().getHostAddress() : certified;
-    return host + ":" + address.getPort();
   }
 
   /// Stops the node after an unexpected exception. In-memory state cannot be trusted, so there is
@@ -683,20 +550,17 @@ final class Node implements LocalRegions.Node {
 
   @Override
   public InetSocketAddress address() {
-    HttpEndpoint open = endpoint;
-    if (open == null) {
-      throw new IllegalStateException("the endpoint is not open yet");
-    }
-    return open.address();
+    return port.address();
   }
 
   @Override
   public @Nullable String certifiedHost() {
-    @Nullable EndpointTls open = tls;
-    InetAddress address = address().getAddress();
-    return open == null
-        ? null
-        : open.host(address.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : address);
+    return port.certifiedHost();
+  }
+
+  @Override
+  public Backend backend() {
+    return port.backend();
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.List;
 ///
 /// Half of the descriptors are reserved for the log and the store, so that client connections
 /// cannot make them fail.
-public final class FileDescriptorLimit {
+final class FileDescriptorLimit {
   private static final System.Logger LOGGER = System.getLogger(FileDescriptorLimit.class.getName());
   private static final Path LIMITS = Path.of("/proc/self/limits");
   private static final String NAME = "Max open files";
@@ -22,7 +22,7 @@ public final class FileDescriptorLimit {
 
   /// Caps the connection limit to fit the available descriptors, and logs a warning if that lowers
   /// it.
-  public static HttpLimits fit(HttpLimits limits) {
+  static HttpLimits fit(HttpLimits limits) {
     return fit(limits, limit());
   }
 

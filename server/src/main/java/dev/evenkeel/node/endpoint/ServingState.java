@@ -8,6 +8,10 @@ import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.http.Health;
 import dev.evenkeel.frontend.http.NodeState;
 import dev.evenkeel.node.wiring.Database;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +20,8 @@ import java.util.function.Consumer;
 
 /// Backs the `GET /health`, `GET /status` and `POST /ttl/sweep` endpoints.
 public final class ServingState implements NodeState {
+  private static final System.Logger LOGGER = System.getLogger(ServingState.class.getName());
+
   private final RegionStatus region;
   private final HealthMonitor monitor;
   private final Database database;
@@ -110,5 +116,36 @@ public final class ServingState implements NodeState {
 
   private Health stopping() {
     return new Health(false, Map.of("reason", stopped.join().orElse("stopping")));
+  }
+
+  /// Starts evaluating the region's health, and logs each change.
+  public static HealthMonitor startMonitor(
+      RegionStatus status,
+      Database database,
+      RealEnvironment environment,
+      TaskRunner runner,
+      Telemetry telemetry) {
+    HealthMonitor monitor =
+        new HealthMonitor(
+            () -> status.health().report(database.verdicts().recent()),
+            problem -> LOGGER.log(System.Logger.Level.WARNING, problem),
+            recovery -> LOGGER.log(System.Logger.Level.INFO, recovery));
+
+    environment
+        .tasks()
+        .fork(
+            "first-health-check",
+            () -> {
+              monitor.runOnce();
+              runner.start(
+                  BackgroundTask.every(
+                      "health-monitor", HealthMonitor.POLL_INTERVAL, monitor::runOnce));
+            });
+    status.registerGauges(telemetry);
+    telemetry.gauge(
+        "region.sound",
+        "1 if the region's health verdict is sound, else 0.",
+        () -> monitor.isHealthy() ? 1 : 0);
+    return monitor;
   }
 }

@@ -1,6 +1,6 @@
-/// What a node's HTTP endpoint serves besides the API's operations: health and status
-/// ([ServingState]), the console's calls ([ConsoleCalls]) and the requests of other regions
-/// ([PeerGate]). [FileDescriptorLimit] bounds its connections.
+/// A node's port for clients ([ClientPort]), and what it serves besides the API's operations:
+/// health and status ([ServingState]), the console's calls ([ConsoleCalls]) and the requests of
+/// other regions ([PeerGate]). [FileDescriptorLimit] bounds its connections.
 @NullMarked
 package dev.evenkeel.node.endpoint;
 

@@ -9,7 +9,6 @@ import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.message.ArchiveReport;
-import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.BackupSettings;
 import dev.evenkeel.config.NodeSettings;
@@ -41,12 +40,10 @@ import dev.evenkeel.platform.runtime.FileObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.runtime.S3Bucket;
 import dev.evenkeel.platform.runtime.S3ObjectStore;
-import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.task.Work;
-import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -91,6 +88,7 @@ public final class ArchiveWiring {
   private static final List<String> DIRECTORIES =
       List.of("archives", "backups", "encryption", "imports", "keys", "recoveries", "regions");
 
+  private final Foundation base;
   private final Environment environment;
   private final RegionView region;
   private final Options options;
@@ -112,26 +110,27 @@ public final class ArchiveWiring {
   /// Null until the tasks have started.
   private @Nullable ReferenceReplicas references;
 
-  /// Creates the wiring for one region.
-  ArchiveWiring(
-      ArchiveGuard.Setup setup,
-      RegionView region,
-      Options options,
-      Supplier<ArchiveOptions> live,
-      RetentionLimits retention,
-      ScrubStore scrubs,
-      DeletionMarks marks,
-      ClusterVersion version)
-      throws IOException {
-    this.marks = marks;
+  ArchiveWiring(Foundation base, Options options, ScrubStore scrubs) throws IOException {
+    this.base = base;
+    this.marks = new DeletionMarks(base.system);
     this.scrubs = scrubs;
-    this.environment = setup.environment();
-    this.region = region;
+    this.environment = base.environment;
+    this.region = base.region;
     this.options = options;
-    this.live = live;
-    this.retention = retention;
-    this.version = version;
-    this.records = setup.records();
+    this.retention = base.options.retention();
+    this.live = SettingsWiring.archive(base.live, options.log, retention);
+    this.version = base.startupState.version();
+    this.records = base.startupState.archiveRecords();
+    ArchiveGuard.Setup setup =
+        new ArchiveGuard.Setup(
+            base.environment,
+            base.nodes,
+            base.zones,
+            base.system,
+            base.catalogue,
+            base.startupState.archiveRecords(),
+            options.log,
+            base.options.triggers().fingerprint());
     this.space = new SpaceMonitor(options.objects, environment.clock());
     this.guard = new ArchiveGuard(setup, space, options.isChangeConfirmed);
     guard.requireStartable();
@@ -154,6 +153,7 @@ public final class ArchiveWiring {
             retention,
             region.catalogue()::ledger);
     this.status = new ArchiveStatus(region.localNodes(), () -> null);
+    base.lifecycle.add(readers);
   }
 
   /// Returns the archive, which fails unless it is the cluster's.
@@ -173,10 +173,6 @@ public final class ArchiveWiring {
 
   DeletionMarks marks() {
     return marks;
-  }
-
-  ArchiveReaders readers() {
-    return readers;
   }
 
   @Nullable ReferenceReplicas references() {
@@ -315,13 +311,14 @@ public final class ArchiveWiring {
       Bucket.Resolver buckets,
       Map<String, ObjectStore> sources)
       throws IOException {
-    ArchiveOptions base =
+    ArchiveOptions defaults =
         settings.isArchiveConfigured()
             ? ArchiveOptions.DEFAULT
             : ArchiveOptions.DEFAULT.recoverableTablesOnly();
     double backedUp = (double) settings.get(BackupSettings.BACKUP_MAX);
     ArchiveOptions log =
-        base.withIntervals(
+        defaults
+            .withIntervals(
                 settings.get(BackupSettings.ARCHIVE_INTERVAL),
                 settings.get(BackupSettings.ARCHIVE_COMPARED))
             .withBackupLimit(
@@ -359,10 +356,10 @@ public final class ArchiveWiring {
   }
 
   /// Returns the view of the archive that backup operations need.
-  BackupOperations.Archive forBackups(Autoadmin autoadmin, RequestRouter router) {
+  BackupOperations.Archive forBackups(Autoadmin autoadmin) {
     LatestStates states =
         new LatestStates(
-            environment, router, region.catalogue(), objects, records, region.peers().time());
+            environment, base.router, region.catalogue(), objects, records, region.peers().time());
     BackupOperations.Latest latest =
         (table, use) ->
             use == RestorableTimes.Use.RESTORE_DELETED
@@ -419,21 +416,16 @@ public final class ArchiveWiring {
   ///
   /// @return the source of the archive's status; thread-safe and non-blocking
   Supplier<@Nullable ArchiveReport> start(
-      TaskRunner runner,
-      BackgroundScheduler scheduler,
-      Lifecycle lifecycle,
-      Telemetry telemetry,
       Autoadmin autoadmin,
-      RequestRouter router,
       TransferStore transfers,
       Consumer<ArchiveContext> startTransfers,
       ScheduleRunner schedules,
-      Supplier<String> keyProblem,
       RecoveryPoint point) {
+    TaskRunner runner = base.runner;
     ArchiveContext context =
         new ArchiveContext(
             environment,
-            telemetry,
+            base.options.telemetry(),
             NodeIdentity.node(region.localNodes().self()),
             region.localNodes(),
             region.catalogue(),
@@ -445,22 +437,22 @@ public final class ArchiveWiring {
             live,
             retention,
             options.stores,
-            scheduler,
-            scheduler.newPace(Work.BACKUP, options.log.backupLimit()),
+            base.scheduler,
+            base.scheduler.newPace(Work.BACKUP, options.log.backupLimit()),
             region::isSystemLeader,
             this::isFull,
             region.catalogue().select(options.log::covers),
             region.catalogue().select(Table::isLoading));
-    LogArchiver archiver = lifecycle.add(new LogArchiver(context, guard, point));
+    LogArchiver archiver = base.lifecycle.add(new LogArchiver(context, guard, point));
     archiver.start(runner);
     references = new ReferenceReplicas(context, archiver);
-    HeldSnapshots held = lifecycle.add(new HeldSnapshots());
+    HeldSnapshots held = base.lifecycle.add(new HeldSnapshots());
     LiveOutcomes outcomes =
         new LiveOutcomes(
-            environment, router, region.catalogue()::ledger, region.localNodes()::trustedTime);
+            environment, base.router, region.catalogue()::ledger, region.localNodes()::trustedTime);
     runner.start(new BackupPositioner(context, held, outcomes).task());
     runner.start(new BackupWriter(context, held, references).task());
-    lifecycle.add(new Preloader(context)).start();
+    base.lifecycle.add(new Preloader(context)).start();
     runner.start(new RestoreCoordinator(context, autoadmin.partitions()::preload).task());
     runner.start(
         new ArchiveCleaner(context, marks, schedules::active, this::referenceMicros).task());
@@ -469,7 +461,12 @@ public final class ArchiveWiring {
     ArchiveAuditor auditor = new ArchiveAuditor(context, archiver);
     runner.start(auditor.task());
     Supplier<@Nullable ArchiveReport> report =
-        () -> report(archiver, keyProblem.get(), records.alarmMessage(), auditor.problem());
+        () ->
+            report(
+                archiver,
+                base.options.encryption().problem(),
+                records.alarmMessage(),
+                auditor.problem());
     status = new ArchiveStatus(region.localNodes(), report);
     return report;
   }

@@ -167,7 +167,8 @@ public final class Database implements AutoCloseable {
     Lifecycle lifecycle = new Lifecycle();
     boolean open = false;
     try {
-      Database database = new Wiring(environment, local, zones, options, lifecycle).start();
+      Database database =
+          new Wiring(new Foundation(environment, local, zones, options, lifecycle)).start();
       open = true;
       return database;
     } finally {

@@ -1,10 +1,9 @@
 package dev.evenkeel.node.wiring;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
-import dev.evenkeel.cluster.catalogue.SystemPartition;
-import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.config.RepairSettings;
+import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.status.ReplicationStatus;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
@@ -23,7 +22,6 @@ import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.PeerTransport;
-import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -39,6 +37,9 @@ import dev.evenkeel.service.globaltable.peer.PeerStore;
 import dev.evenkeel.service.globaltable.send.Replicator;
 import dev.evenkeel.service.globaltable.send.SendContext;
 import dev.evenkeel.service.globaltable.send.SendOptions;
+import dev.evenkeel.testserver.LocalRegions;
+import dev.evenkeel.tools.client.HttpPeerTransport;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -59,55 +60,47 @@ public final class GlobalWiring {
       @Nullable LinkFaults faults) {}
 
   GlobalWiring(
-      Database.Options all,
-      BackgroundScheduler scheduler,
-      TableService service,
-      StartupState state,
-      SystemPartition system,
-      CatalogueRefresher refresher,
-      RequestRouter router,
-      Clock time,
-      ScalingStore scaling,
-      TableAdmission admission) {
-    this.options = all.global();
-    Catalogue catalogue = state.catalogue();
+      Foundation base, TableService service, ScalingStore scaling, TableAdmission admission) {
+    this.options = base.options.global();
+    Catalogue catalogue = base.catalogue;
+    Clock time = base.nodes.peers().time();
     Pairing pairing =
         new Pairing(
-            new PeerStore(system, catalogue, refresher),
-            new DerivedSecrets(all.iam().issuer()),
-            new Pairing.Self(all.region(), state.regionId()),
+            new PeerStore(base.system, catalogue, base.refresher),
+            new DerivedSecrets(base.options.iam().issuer()),
+            new Pairing.Self(base.options.region(), base.startupState.regionId()),
             time,
             service.ids()::next);
     PeerClient client =
         new PeerClient(
             options.transport,
             pairing,
-            new PeerHistories(system, catalogue, state.history()),
-            all.telemetry());
+            new PeerHistories(base.system, catalogue, base.startupState.history()),
+            base.options.telemetry());
     this.sending =
         new SendContext(
             service.environment(),
-            scheduler,
-            all.telemetry(),
+            base.scheduler,
+            base.options.telemetry(),
             options.sending,
             catalogue,
-            router,
+            base.router,
             client,
-            new Fences(system));
+            new Fences(base.system));
     this.tables =
         new GlobalTables(
             new RegionContext(
                 service.environment(),
-                all.telemetry().bugs(),
+                base.options.telemetry().bugs(),
                 time,
                 catalogue,
-                refresher,
-                router,
+                base.refresher,
+                base.router,
                 client,
                 new NewTables(service),
                 service.ids()::next),
             options.timing,
-            system,
+            base.system,
             scaling,
             admission::charge);
   }
@@ -185,5 +178,20 @@ public final class GlobalWiring {
           service.tables().arns().table(schema.name()),
           service.environment().clock().wallMillis());
     }
+  }
+
+  /// @param neighbours null unless the process runs several regions
+  public static Options options(
+      Settings settings, @Nullable LocalRegions neighbours, Clock time, Lifecycle lifecycle) {
+    HttpPeerTransport transport =
+        lifecycle.add(new HttpPeerTransport(() -> Instant.ofEpochMilli(time.wallMillis())));
+    SendOptions sending = SendOptions.ofScrubRate(settings.get(RepairSettings.SCRUB_MAX));
+    return neighbours == null
+        ? new Options(transport, GlobalTables.Timing.DEFAULT, sending, null)
+        : new Options(
+            neighbours.transport(settings.region(), transport),
+            GlobalTables.Timing.LOCAL,
+            sending,
+            neighbours.faults());
   }
 }

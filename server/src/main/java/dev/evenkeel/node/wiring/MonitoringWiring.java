@@ -4,6 +4,10 @@ import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.alarm.BudgetRules;
+import dev.evenkeel.control.alarm.OperationalRules;
+import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.jobs.CrashPauses;
+import dev.evenkeel.control.memory.HeapAlarm;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.monitoring.AlarmKind;
@@ -12,6 +16,7 @@ import dev.evenkeel.data.monitoring.AlarmReceivers;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -20,6 +25,8 @@ import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.LogThreshold;
+import dev.evenkeel.platform.telemetry.Logs;
+import dev.evenkeel.platform.telemetry.Repeats;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.tools.canary.Canary;
 import dev.evenkeel.tools.canary.WarmUp;
@@ -153,6 +160,15 @@ public record MonitoringWiring(
       SpanExporter spans = new SpanExporter(exporter, share, telemetry);
       monitoring.requests().sendSpansTo(spans);
       runner.start(BackgroundTask.every("trace-exporter", SpanExporter.INTERVAL, spans::export));
+    }
+    runner.start(
+        BackgroundTask.every(
+            "log-summaries",
+            Repeats.QUIET,
+            () -> Logs.summarize(environment.clock().wallMillis())));
+    if (tls != null) {
+      runner.start(
+          BackgroundTask.every("certificate-reloader", EndpointTls.POLL_INTERVAL, tls::poll));
     }
   }
 
@@ -345,5 +361,31 @@ public record MonitoringWiring(
               "the free space of " + process + " is unknown",
               e.toString()));
     }
+  }
+
+  /// Starts the part of the monitoring that also runs in simulations.
+  static Monitoring startMonitors(
+      Foundation base, TableAdmission admission, RegionFleet fleet, OperationalRules rules) {
+    Monitoring monitoring =
+        new Monitoring(
+            new Monitoring.Setup(
+                base.environment,
+                base.options.telemetry(),
+                base.options.monitoring(),
+                base.live.follow(MonitoringSettings.SLOW_REQUEST),
+                base.options.retention(),
+                base.region,
+                base.replicas,
+                base.router,
+                base.system,
+                base.startupState.version(),
+                base.arns,
+                admission.meters(),
+                admission.activity(),
+                base.isMultiProcess));
+    monitoring.addCheck(process -> CrashPauses.symptoms(base.scheduler.crashes(), process));
+    monitoring.addCheck(process -> HeapAlarm.symptoms(base.environment, process));
+    monitoring.start(base.runner, () -> rules.evaluate(fleet.verdicts().recent()));
+    return base.lifecycle.add(monitoring);
   }
 }

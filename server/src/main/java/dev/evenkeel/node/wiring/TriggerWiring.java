@@ -4,13 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.IntegrationSettings;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.autoadmin.Autoadmin;
+import dev.evenkeel.control.trigger.TriggerContext;
+import dev.evenkeel.control.trigger.TriggerMeters;
 import dev.evenkeel.control.trigger.TriggerOptions;
+import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.FunctionTransport;
 import dev.evenkeel.platform.environment.ServiceTransport;
 import dev.evenkeel.platform.runtime.CredentialSource;
 import dev.evenkeel.platform.runtime.Proxies;
 import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.tools.client.HttpFunctions;
 import dev.evenkeel.tools.client.HttpService;
 import dev.evenkeel.tools.client.Profile;
@@ -105,5 +111,28 @@ public final class TriggerWiring {
     return lifecycle.add(
         new HttpService(
             service, names, endpoint, source, Trust.withPublic(variables), new Proxies(variables)));
+  }
+
+  static Triggers triggers(Foundation base, Autoadmin autoadmin, Bucket.Resolver buckets) {
+    return new Triggers(
+        new TriggerContext(
+            base.environment,
+            base.options.telemetry(),
+            new TriggerMeters(base.options.telemetry()),
+            base.options.triggers(),
+            base.region,
+            base.router,
+            base.system,
+            base.startupState.history(),
+            new StreamReader(
+                base.catalogue,
+                autoadmin.deleted(),
+                base.router,
+                base.nodes.peers().agreedTime(),
+                base.nodes::trustedTime,
+                base.options.retention().streams(),
+                base.heap.cache()),
+            base.arns,
+            buckets));
   }
 }
