@@ -143,7 +143,6 @@ public record SharedSettings(
     return indexes.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
   }
 
-
   /// Returns the attributes of all keys.
   public List<KeySchema.KeyAttribute> definitions() {
     Set<KeySchema.KeyAttribute> all = new LinkedHashSet<>(keys.attributes());

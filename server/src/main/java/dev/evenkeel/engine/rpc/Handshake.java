@@ -37,11 +37,15 @@ final class Handshake {
           : rejection(Reason.OTHER_REGION, foreign);
     }
     if (ours.cluster().versionMin() < Feature.OLDEST && needsOlderVersion(theirs)) {
+      // A process that is left over from an earlier cluster must not stop a new one by connecting.
+      boolean isOurs =
+          !theirs.sender().isRouter()
+              && (!ours.cluster().isEmpty() || expected != ANY_NODE || claims(theirs));
       return rejection(
-          Reason.OLD_VERSION,
+          isOurs ? Reason.OLD_VERSION : Reason.UNKNOWN_VERSION,
           String.format(
               Locale.ROOT,
-              "%s runs an earlier release below cluster version %d, so %s cannot start beside it."
+              "%s runs an earlier release below cluster version %d, so %s cannot run beside it."
                   + " Upgrade to release 0.6.0 and run 'evenkeel upgrade finalize' first, or stop all"
                   + " processes and start them with the new release (see Upgrades in the manual)",
               describe(theirs),

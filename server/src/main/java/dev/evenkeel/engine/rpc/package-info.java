@@ -59,7 +59,8 @@
 ///   while the earlier process is still responsive;
 /// - has a lower start count than is already known;
 /// - has a node number that another data directory uses;
-/// - does not support the cluster version, or runs an earlier release on data that needs a migration; or
+/// - does not support the cluster version, or runs an earlier release on data that needs a
+///   migration; or
 /// - is not the node that the address or certificate names.
 ///
 /// The node decides whether a rejection makes it shut down. Each side sends a ping every second,

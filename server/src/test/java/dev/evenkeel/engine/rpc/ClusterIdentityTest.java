@@ -92,6 +92,28 @@ class ClusterIdentityTest {
   }
 
   @Test
+  void aRouterOfAnOldReleaseDoesNotStopANewNode() throws IOException {
+    Started fresh = start(1, ClusterIdentity.NEW, 7, false);
+    start(2, ClusterIdentity.UNIDENTIFIED, 2, true);
+    world.advance(SETTLE_NANOS);
+
+    assertThat(fresh.peers()).isEmpty();
+    assertThat(fresh.node.rejections)
+        .isNotEmpty()
+        .noneMatch(HandshakeRejection::isBesideOldVersion);
+  }
+
+  @Test
+  void aNodeThatMissedTheMigrationMarksItsDirectoryWhenItConnects() throws IOException {
+    Started late = start(1, new ClusterIdentity(Stage.MEMBER, "red", 4), 7, false);
+    start(2, RED, 7, false);
+    world.advance(SETTLE_NANOS);
+
+    assertThat(late.peers()).containsExactly(2);
+    assertThat(saved).containsExactly(RED);
+  }
+
+  @Test
   void aFinalizedClusterRejectsDataWithoutAnId() throws IOException {
     Started member = start(1, RED.requiring(7), 7, false);
     Started foreign = start(2, ClusterIdentity.UNIDENTIFIED, 7, false);
