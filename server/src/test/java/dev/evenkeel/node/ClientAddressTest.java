@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.http.TrustedProxies;
+import dev.evenkeel.kit.Await;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -35,7 +36,9 @@ class ClientAddressTest {
       assertThat(status(office)).isEqualTo(403);
       assertThat(status(local)).isEqualTo(200);
       assertThat(status(local, SECRET + " 2001:db8::7")).isEqualTo(403);
-      assertThat(node.auditLog().getLast()).contains("\"sourceIp\":\"2001:db8:0:0:0:0:0:7\"");
+      Await.until(
+          "the denial is audited",
+          () -> node.auditLog().toString().contains("\"sourceIp\":\"2001:db8:0:0:0:0:0:7\""));
 
       for (String forged : new String[] {"192.0.2.7", "guess 192.0.2.7", SECRET + " office"}) {
         for (AccessClient user : new AccessClient[] {office, local, others}) {
