@@ -20,7 +20,7 @@ public final class ChunkedObject implements Closeable {
   /// object.
   public static final int OBJECT_BYTES = 4 << 20;
 
-  private final ObjectSink archive;
+  private final ObjectStore archive;
   private final String directory;
 
   /// Null between two objects.
@@ -32,7 +32,7 @@ public final class ChunkedObject implements Closeable {
   /// Starts a new sequence.
   ///
   /// @param directory the directory, without a trailing slash; it must have no other writer
-  public ChunkedObject(ObjectSink archive, String directory) {
+  public ChunkedObject(ObjectStore archive, String directory) {
     this.archive = archive;
     this.directory = directory;
   }
@@ -69,13 +69,13 @@ public final class ChunkedObject implements Closeable {
       records.close();
     }
     if (!isFinished) {
-      archive.objects().deleteAll(directory + "/");
+      archive.deleteAll(directory + "/");
     }
   }
 
   /// Writes records of any size as the object with the given number. Unlike a sequence, it may have
   /// several writers.
-  public static void write(ObjectSink archive, String directory, int object, List<byte[]> all)
+  public static void write(ObjectStore archive, String directory, int object, List<byte[]> all)
       throws IOException {
     Records records = new Records();
     all.forEach(records::add);

@@ -5,6 +5,7 @@ import dev.evenkeel.engine.paxos.AcceptorRecord;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.paxos.RecordFormat;
 import dev.evenkeel.platform.environment.DamagedObjectException;
+import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.Replay;
 import java.io.IOException;
@@ -73,7 +74,7 @@ record EncodedBatch(LogBatch header, List<byte[]> records) {
   }
 
   /// Writes the batch as an object of its own.
-  void write(ObjectSink archive, String directory) throws IOException {
+  void write(ObjectStore archive, String directory) throws IOException {
     Records object = new Records();
     records.forEach(object::add);
     object.write(archive, header.name(directory));

@@ -306,7 +306,7 @@ final class GroupArchiver {
           PartitionSnapshot.write(
               snapshot,
               session.archive().layout(),
-              session.archive().sink(),
+              session.archive().objects(),
               id,
               begun.chain,
               progress);

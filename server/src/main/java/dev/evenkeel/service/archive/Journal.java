@@ -61,7 +61,7 @@ final class Journal {
   void write(long group, EncodedBatch batch, Runnable onDurable) throws IOException {
     boolean isDirect = batch.header().bytes() >= DIRECT_BYTES;
     if (isDirect) {
-      batch.write(archive.sink(), archive.layout().log(group));
+      batch.write(archive.objects(), archive.layout().log(group));
     }
     lock.lock();
     try {

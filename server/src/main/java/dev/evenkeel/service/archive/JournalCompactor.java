@@ -62,7 +62,7 @@ final class JournalCompactor {
 
   private void write() throws IOException {
     if (!run.isEmpty()) {
-      EncodedBatch.joined(run).write(archive.sink(), archive.layout().log(group));
+      EncodedBatch.joined(run).write(archive.objects(), archive.layout().log(group));
     }
     run.clear();
     bytes = 0;

@@ -101,7 +101,7 @@ record JournalObject(int node, long micros, long bytes, boolean hasWatermarks) {
       records.add(part.key());
       records.add(part.value());
     }
-    records.write(archive.sink(), name(archive.layout()));
+    records.write(archive.objects(), name(archive.layout()));
   }
 
   /// Returns null if the object is corrupt, or missing because it has been compacted or lost.

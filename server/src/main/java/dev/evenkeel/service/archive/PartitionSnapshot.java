@@ -30,7 +30,7 @@ record PartitionSnapshot(long micros, long slot, long id, @Nullable HashChain ch
   static PartitionSnapshot write(
       ArchivedLog.Snapshot snapshot,
       ArchiveLayout layout,
-      ObjectSink archive,
+      ObjectStore archive,
       long id,
       @Nullable HashChain chain,
       Progress progress)

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -9,16 +10,16 @@ import java.io.IOException;
 /// Compresses the records of one archive object as they arrive. It holds native memory until it is
 /// closed. Not thread-safe.
 final class RecordWriter implements Closeable {
-  private final ObjectSink archive;
+  private final ObjectStore archive;
   private final ByteArrayOutputStream object = new ByteArrayOutputStream();
   private final DataOutputStream out;
   private long bytes;
 
-  RecordWriter(ObjectSink archive) throws IOException {
+  RecordWriter(ObjectStore archive) throws IOException {
     this.archive = archive;
     this.out =
         new DataOutputStream(
-            new BufferedOutputStream(archive.codec().compress(object), ObjectCodec.BUFFER_BYTES));
+            new BufferedOutputStream(ObjectCodec.compress(object), ObjectCodec.BUFFER_BYTES));
   }
 
   void add(byte[] record) throws IOException {
@@ -35,7 +36,7 @@ final class RecordWriter implements Closeable {
   /// Closes the writer and stores the object.
   void write(String name) throws IOException {
     close();
-    archive.objects().put(name, archive.codec().sealed(name, object.toByteArray()));
+    archive.put(name, ObjectCodec.sealed(name, object.toByteArray()));
   }
 
   @Override

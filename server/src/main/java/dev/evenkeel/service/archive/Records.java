@@ -20,7 +20,7 @@ public final class Records {
     records.add(record);
   }
 
-  public void write(ObjectSink archive, String name) throws IOException {
+  public void write(ObjectStore archive, String name) throws IOException {
     try (RecordWriter writer = new RecordWriter(archive)) {
       for (byte[] record : records) {
         writer.add(record);

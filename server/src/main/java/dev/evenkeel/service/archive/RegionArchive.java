@@ -17,11 +17,6 @@ public record RegionArchive(ObjectStore objects, String region) {
     return "backups/" + backup.id() + "/";
   }
 
-  /// Returns the sink for items and log batches.
-  public ObjectSink sink() {
-    return new ObjectSink(objects, ObjectCodec.ZSTANDARD);
-  }
-
   ArchiveLayout layout() {
     return new ArchiveLayout(region);
   }

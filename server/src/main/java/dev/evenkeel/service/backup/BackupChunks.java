@@ -10,7 +10,6 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.service.archive.ChunkedObject;
-import dev.evenkeel.service.archive.ObjectSink;
 import dev.evenkeel.service.archive.PackedRecords;
 import dev.evenkeel.service.archive.Progress;
 import java.io.IOException;
@@ -25,7 +24,7 @@ final class BackupChunks {
   private BackupChunks() {}
 
   static Backup.Part write(
-      ObjectSink archive, String directory, Partition partition, Cursor items, Progress progress)
+      ObjectStore archive, String directory, Partition partition, Cursor items, Progress progress)
       throws IOException {
     long count = 0;
     long bytes = 0;

@@ -78,7 +78,8 @@ final class BackupParts {
             meter.add(bytes);
             onRead(bytes);
           };
-      batch.add(BackupChunks.write(context.archive().sink(), directory, partition, items, paced));
+      batch.add(
+          BackupChunks.write(context.archive().objects(), directory, partition, items, paced));
     }
     batchBytes += BackupStore.partBytes(partition);
     if (batchBytes >= BATCH_BYTES_MAX

@@ -57,7 +57,7 @@ final class BulkStages {
   void list() throws IOException {
     List<Bucket.Entry> objects = share.listInput();
     ChunkedObject.write(
-        share.archive().archive().sink(),
+        share.archive().archive().objects(),
         listing(share.nonce()),
         0,
         objects.stream()

@@ -74,7 +74,8 @@ final class ImportStages {
       entries.add(
           ListedObjects.finish(new WireWriter(object.key().length()).varint(number), object));
     }
-    ChunkedObject.write(share.archive().archive().sink(), share.temporary("objects"), 0, entries);
+    ChunkedObject.write(
+        share.archive().archive().objects(), share.temporary("objects"), 0, entries);
     return new Share.Result(Counts.NONE, Stage.READ, number + 1);
   }
 

@@ -152,7 +152,7 @@ final class ObjectReader implements ItemFormats.Sink {
 
   private void writePage() throws IOException {
     ChunkedObject.write(
-        share.archive().archive().sink(),
+        share.archive().archive().objects(),
         ImportErrors.directory(share.transfer().id(), share.number()),
         pages++,
         rejections);

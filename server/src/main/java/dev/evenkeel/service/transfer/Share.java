@@ -78,13 +78,13 @@ record Share(
   }
 
   ChunkedObject create(String directory) {
-    return new ChunkedObject(archive.archive().sink(), directory);
+    return new ChunkedObject(archive.archive().objects(), directory);
   }
 
   /// Stores this share's result for the next stage. It replaces the result of another attempt
   /// atomically.
   void save(List<byte[]> records) throws IOException {
-    ChunkedObject.write(archive.archive().sink(), temporary("share-" + number), 0, records);
+    ChunkedObject.write(archive.archive().objects(), temporary("share-" + number), 0, records);
   }
 
   /// Returns what a share of the previous stage has saved.

@@ -39,8 +39,6 @@ public final class ArchiveSamples {
   /// Receives what the production code writes.
   private final ObjectStore written = new MemoryObjectStore();
 
-  private final ObjectSink sink = new ObjectSink(written, ObjectCodec.ZSTANDARD);
-
   private ArchiveSamples(String name, byte[] content) {
     this.name = name;
     this.content = content;
@@ -99,7 +97,7 @@ public final class ArchiveSamples {
       WireReader in = new WireReader(record);
       values.add(ListedObjects.read(in));
     }
-    return compressed(values, () -> ChunkedObject.write(sink, directory(), 0, records()));
+    return compressed(values, () -> ChunkedObject.write(written, directory(), 0, records()));
   }
 
   private Decoded logBatch() throws IOException {
@@ -113,7 +111,7 @@ public final class ArchiveSamples {
     }
     return compressed(
         List.of(batch, entries),
-        () -> EncodedBatch.of(entries, batch.micros(), batch.before()).write(sink, directory));
+        () -> EncodedBatch.of(entries, batch.micros(), batch.before()).write(written, directory));
   }
 
   private Decoded journal() throws IOException {
@@ -151,7 +149,7 @@ public final class ArchiveSamples {
           PartitionSnapshot.write(
               new ArchivedLog.Snapshot(state, List.of(pairs), pairs, pairs),
               layout,
-              sink,
+              written,
               snapshot.id(),
               snapshot.chain(),
               Progress.IGNORED);
@@ -173,7 +171,7 @@ public final class ArchiveSamples {
     return compressed(
         value,
         () -> {
-          try (ChunkedObject chunks = new ChunkedObject(sink, directory())) {
+          try (ChunkedObject chunks = new ChunkedObject(written, directory())) {
             chunks.add(records().toArray(byte[][]::new));
             chunks.finish();
           }

@@ -17,8 +17,7 @@ class ChunkedObjectTest {
     byte[] record = new byte[4 << 20];
     new Random(1).nextBytes(record);
 
-    try (ChunkedObject chunked =
-        new ChunkedObject(new ObjectSink(archive, ObjectCodec.ZSTANDARD), "backups/1")) {
+    try (ChunkedObject chunked = new ChunkedObject(archive, "backups/1")) {
       chunked.add(record);
       assertThat(archive.list("backups/", "")).hasSize(1);
       assertThatThrownBy(() -> chunked.add(record)).isInstanceOf(IOException.class);

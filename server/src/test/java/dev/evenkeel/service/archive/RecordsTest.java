@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -14,20 +16,20 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ParameterizedClass
-@EnumSource(ObjectCodec.class)
+@ValueSource(booleans = {false, true})
 class RecordsTest {
   private static final String NAME = "backups/1/000000";
   private static final List<String> TEXTS = List.of("first", "", "third ".repeat(100));
 
   private final MemoryObjectStore archive = new MemoryObjectStore();
-  private final ObjectCodec codec;
+  private final boolean isGzip;
   private byte[] object = {};
 
-  RecordsTest(ObjectCodec codec) {
-    this.codec = codec;
+  RecordsTest(boolean isGzip) {
+    this.isGzip = isGzip;
   }
 
   @BeforeEach
@@ -36,8 +38,23 @@ class RecordsTest {
     for (String text : TEXTS) {
       records.add(text.getBytes(UTF_8));
     }
-    records.write(new ObjectSink(archive, codec), NAME);
+    write(records, NAME);
     object = Objects.requireNonNull(archive.get(NAME));
+  }
+
+  /// The server only reads gzip objects, so this converts one as the first releases wrote it.
+  private void write(Records records, String name) throws IOException {
+    records.write(archive, name);
+    if (isGzip) {
+      byte[] written = Objects.requireNonNull(archive.get(name));
+      ByteArrayOutputStream content = new ByteArrayOutputStream();
+      try (InputStream in = ObjectCodec.open(name, written);
+          GZIPOutputStream out = new GZIPOutputStream(content)) {
+        in.transferTo(out);
+      }
+      int seal = ByteBuffer.wrap(written).getInt(8);
+      archive.put(name, ByteBuffer.wrap(content.toByteArray()).putInt(4, seal).array());
+    }
   }
 
   private List<String> read(byte[] content) throws IOException {
@@ -87,7 +104,7 @@ class RecordsTest {
 
   @Test
   void rejectsObjectStoredUnderWrongName() throws IOException {
-    new Records().write(new ObjectSink(archive, codec), "backups/1/000001");
+    write(new Records(), "backups/1/000001");
     assertDamaged(Objects.requireNonNull(archive.get("backups/1/000001")));
   }
 

@@ -22,11 +22,7 @@ class SnapshotLoaderTest {
     try (SpillingStore scratch = new SpillingStore(new ScratchDirectory(directory));
         SnapshotLoader loader = new SnapshotLoader(scratch, Progress.IGNORED)) {
       for (byte key : keys) {
-        ChunkedObject.write(
-            new ObjectSink(objects, ObjectCodec.ZSTANDARD),
-            "pairs",
-            key,
-            List.of(new byte[] {key}, value(key)));
+        ChunkedObject.write(objects, "pairs", key, List.of(new byte[] {key}, value(key)));
         String name = ChunkedObject.name("pairs", key);
         loader.load(name, Records.fetch(objects, name));
       }

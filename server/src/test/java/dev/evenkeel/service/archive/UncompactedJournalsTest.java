@@ -40,7 +40,7 @@ class UncompactedJournalsTest {
               HashChain.ofChecksumsAfter(0));
       last.write(archive, new byte[0], List.of(new JournalObject.Part(GROUP, batch)));
       if (isCompacted) {
-        batch.write(archive.sink(), archive.layout().log(GROUP));
+        batch.write(archive.objects(), archive.layout().log(GROUP));
       } else {
         uncompacted.add(last);
       }

@@ -14,8 +14,6 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.replication.partition.Command;
-import dev.evenkeel.service.archive.ObjectCodec;
-import dev.evenkeel.service.archive.ObjectSink;
 import dev.evenkeel.service.archive.Records;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,9 +43,7 @@ class BackupRangeTest {
       for (int number = 0; number < chunks.size(); number++) {
         Records records = new Records();
         chunks.get(number).forEach(item -> records.add(item.bytes()));
-        records.write(
-            new ObjectSink(archive, ObjectCodec.ZSTANDARD),
-            String.format(Locale.ROOT, "%s/%06d", directory, number));
+        records.write(archive, String.format(Locale.ROOT, "%s/%06d", directory, number));
       }
       parts.add(new Backup.Part(partition, directory, chunks.size(), 0, 0));
     }

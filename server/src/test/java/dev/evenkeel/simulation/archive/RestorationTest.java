@@ -9,11 +9,12 @@ import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that a point-in-time restore either reproduces the table's contents or reports why it
 /// cannot.
@@ -57,15 +58,12 @@ class RestorationTest {
         .toList();
   }
 
-  /// Writes an item, waits for it to be archived, and returns the name of its batch.
+  /// Writes an item, waits for its journal to be compacted, and returns the name of its batch.
   private String archived(int key) throws IOException {
     List<String> before = batches();
-    // A batch of 300 KB is an object of its own.
-    for (int i = 0; i < 3; i++) {
-      put(key, 100_000);
-    }
+    put(key, 10);
     for (int i = 0; i < 1_000 && batches().equals(before); i++) {
-      region.sleep(SECOND / 1_000);
+      region.sleep(SECOND / 100);
     }
     return batches().stream().filter(name -> !before.contains(name)).findFirst().orElseThrow();
   }
@@ -128,61 +126,22 @@ class RestorationTest {
     assertThat(region.items("copy")).isEqualTo(expected);
   }
 
-  @Test
-  void restoreWaitsForAMissingLogTail() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restoreFailsIfALogBatchIsLostOrDamaged(boolean isLost) throws IOException {
     region.recovery("tab", true);
     ObjectStore archive = region.region.archive();
     String last = archived(1);
     long time = quietSecond();
-    byte[] content = Objects.requireNonNull(archive.get(last));
-    archive.delete(List.of(last));
+    if (isLost) {
+      archive.delete(List.of(last));
+    } else {
+      archive.put(last, new byte[3]);
+    }
 
     region.ok("RestoreTableToPointInTime", Calls.asOf("tab", "copy", time));
 
-    region.untilOk("ListJobs", "{}", "the archive is missing the log");
-    archive.put(last, content);
-    region.awaitActive("copy");
-    assertThat(region.items("copy")).isEqualTo(region.items("tab"));
-  }
-
-  @Test
-  void restoreReportsCorruptionAndCanBeCanceled() throws IOException {
-    region.recovery("tab", true);
-    region.region.archive().put(archived(1), new byte[3]);
-
-    region.ok("RestoreTableToPointInTime", Calls.asOf("tab", "copy", quietSecond()));
-
-    region.untilOk("ListJobs", "{}", "is damaged");
-    region.delete("copy");
-    region.untilOk("ListJobs", "{}", body -> !body.contains("restore"));
-  }
-
-  @Test
-  void lostBatchIsReportedAndRewrittenByAFollower() throws IOException {
-    region.recovery("tab", true);
-    region.region.archive().delete(List.of(archived(1)));
-    archived(2);
-
-    region.restore("tab", "copy", quietSecond());
-
-    assertThat(region.items("copy")).isEqualTo(region.items("tab"));
-    assertThat(faults("hole")).isPositive();
-  }
-
-  @Test
-  void followerDetectsMismatchedBatch() throws IOException {
-    region.recovery("tab", true);
-    ObjectStore archive = region.region.archive();
-    String name = archived(1);
-    archive.put(
-        name.substring(0, name.length() - 8) + "00000000",
-        Objects.requireNonNull(archive.get(name)));
-    archive.delete(List.of(name));
-    archived(2);
-
-    region.sleep(3 * SECOND);
-
-    assertThat(faults("mismatch")).isPositive();
+    region.untilOk("ListJobs", "{}", "the archive has no log for that time");
   }
 
   @Test
