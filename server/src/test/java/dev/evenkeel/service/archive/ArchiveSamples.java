@@ -2,6 +2,7 @@ package dev.evenkeel.service.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.message.HashChain;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.engine.paxos.Entry;
@@ -106,12 +107,13 @@ public final class ArchiveSamples {
     String name = batch.name(directory);
     List<Entry> entries =
         EncodedBatch.checked(name, Records.read(archive().objects(), name), batch).entries();
-    if (batch.before() == null) {
+    HashChain before = batch.before();
+    if (before == null) {
       return readOnly(List.of(batch, entries));
     }
     return compressed(
         List.of(batch, entries),
-        () -> EncodedBatch.of(entries, batch.micros(), batch.before()).write(written, directory));
+        () -> EncodedBatch.of(entries, batch.micros(), before).write(written, directory));
   }
 
   private Decoded journal() throws IOException {
