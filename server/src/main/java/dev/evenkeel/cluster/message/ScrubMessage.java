@@ -44,6 +44,8 @@ public sealed interface ScrubMessage extends NodeMessage {
   }
 
   /// Saves a key range as evidence, and then rebuilds the replica. The response is a [Report].
+  ///
+  /// @param slot the slot at which the check began; the replica rejects any check but its latest
   record Discard(long slot, Bytes from, Bytes to) implements Task {
     @Override
     public boolean needsLeader() {

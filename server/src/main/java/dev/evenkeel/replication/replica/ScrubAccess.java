@@ -30,6 +30,10 @@ public final class ScrubAccess {
   /// serial executor.
   private final Map<Long, Snapshot> snapshots = new TreeMap<>();
 
+  /// The slot at which the latest check of the whole replica began, or 0 if there has been none
+  /// since the replica was opened. Accessed only on the serial executor.
+  private long checkedSlot;
+
   private volatile boolean isClosed;
 
   /// A replica's data and schema at the slot of a digest entry.
@@ -142,16 +146,35 @@ public final class ScrubAccess {
     };
   }
 
-  /// Stops serving from the replica's data, and fetches a snapshot from the other members. The
-  /// replica keeps its log and continues to vote.
+  /// Records that a check compares this replica's data at a slot, which supersedes earlier checks.
   ///
-  /// @return false if the replica has no items to discard
-  public boolean discard() {
+  /// @return false if the data has been discarded in the meantime
+  public boolean beginCheck(long slot) {
     return SerialWork.await(
         replica.serial(),
         () -> {
-          if (replica.hasFailed() || !replica.state().hasItems()) {
+          checkedSlot = Math.max(checkedSlot, slot);
+          return replica.state().isServing();
+        });
+  }
+
+  /// Stops serving from the replica's data, and fetches a snapshot from the other members. The
+  /// replica keeps its log and continues to vote.
+  ///
+  /// A check can wait for minutes before it acts. A later check may have found by then that this
+  /// replica has the only right copy. Only the latest check may therefore discard it.
+  ///
+  /// @param slot the slot that the check has passed to [#beginCheck]
+  /// @return false if another check has begun since, or the replica has restarted
+  public boolean discard(long slot) {
+    return SerialWork.await(
+        replica.serial(),
+        () -> {
+          if (slot != checkedSlot) {
             return false;
+          }
+          if (replica.hasFailed() || !replica.state().hasItems()) {
+            return true;
           }
           long now = node.environment().clock().monotonicNanos();
           Participant participant = replica.participant();

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.ScrubMessage.Leaf;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.engine.storage.KeyRange;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,5 +65,10 @@ final class Digests {
       before = leaf.low();
     }
     return hashes;
+  }
+
+  static boolean isAll(KeyRange range) {
+    return Arrays.equals(range.from(), DigestBuilder.ALL.from())
+        && Arrays.equals(range.to(), DigestBuilder.ALL.to());
   }
 }

@@ -24,7 +24,8 @@ public final class Evidence {
   private Evidence() {}
 
   /// See [ScrubMessage.Discard]. A wrong replica is discarded even if the evidence cannot be saved.
-  static ScrubMessage.Report saveAndDiscard(ScrubJob job, ScrubMessage.Discard request) {
+  static ScrubMessage.Report saveAndDiscard(ScrubJob job, ScrubMessage.Discard request)
+      throws IOException {
     try {
       save(job, request);
     } catch (IOException e) {
@@ -32,7 +33,9 @@ public final class Evidence {
           System.Logger.Level.WARNING,
           "cannot save the evidence of a wrong replica: " + e.getMessage());
     }
-    job.replica().scrub().discard();
+    if (!job.replica().scrub().discard(request.slot())) {
+      throw new IOException("a later check or a restart has superseded the check of its replicas");
+    }
     return new ScrubMessage.Report(
         ScrubMessage.Outcome.REBUILDING, "a replica is being rebuilt", false);
   }

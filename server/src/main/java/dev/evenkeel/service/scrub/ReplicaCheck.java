@@ -91,6 +91,9 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
   private static Digest digest(
       ScrubJob job, ScrubAccess.Snapshot snapshot, KeyRange range, ScrubJob.PairVisitor visitor)
       throws IOException {
+    if (Digests.isAll(range) && !job.replica().scrub().beginCheck(snapshot.state().appliedSlot())) {
+      throw new RebuildingException("one of its replicas is being rebuilt");
+    }
     DigestBuilder digest = new DigestBuilder(snapshot.state(), range);
     for (Cursor part : snapshot.contents().parts()) {
       job.scan(
@@ -233,7 +236,8 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
             .sorted(Comparator.comparing(node -> node == self))
             .toList();
     Difference difference = narrow(job, round, right, wrong.getFirst());
-    // While this check waited for the archive, another may have found that the majority is wrong.
+    // An earlier check may have found that the majority is wrong. The replicas themselves reject
+    // this one if a later check has begun.
     if (source == CheckReplicas.MAJORITY && findings.awaitsChoice(job.partition())) {
       return new Report(Outcome.DIFFERENT, "", false);
     }
@@ -393,13 +397,15 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
         return new Difference(range, keys.stream().map(key -> KeyText.of(key.array())).toList());
       }
       range = Digests.firstDifference(round.of(one), round.of(other), range);
-      if (rounds < NARROWING_ROUNDS_MAX) {
+      // A digest of everything narrows nothing, and would count as a later check.
+      boolean isLast = rounds == NARROWING_ROUNDS_MAX || Digests.isAll(range);
+      if (!isLast) {
         round = round(job, range);
       }
       if (!round.digests.keySet().equals(first.digests.keySet())) {
         throw new IOException("its members have changed");
       }
-      if (rounds == NARROWING_ROUNDS_MAX || Digests.areEqual(round.of(one), round.of(other))) {
+      if (isLast || Digests.areEqual(round.of(one), round.of(other))) {
         return new Difference(
             range, List.of("from " + KeyText.of(range.from()), "to " + KeyText.of(range.to())));
       }

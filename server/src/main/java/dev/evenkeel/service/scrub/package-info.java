@@ -23,6 +23,7 @@
 ///   an operator's request. It keeps its log and its votes.
 /// - Derived data is repaired only from items on which all replicas agree, and only through the
 ///   log.
+/// - Only the latest check that has read a replica can discard it.
 /// - A finding about a replica is stored before the replica is discarded.
 ///
 /// Progress and findings are in the system table ([dev.evenkeel.cluster.catalogue.ScrubStore]).

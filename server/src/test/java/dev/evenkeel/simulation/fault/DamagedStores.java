@@ -51,7 +51,7 @@ public final class DamagedStores implements RegionFault {
     }
     StorageReplica replica = replicas.get(random.nextInt(replicas.size()));
     if (random.nextBoolean()) {
-      node.machine().fork("discard", () -> replica.scrub().discard());
+      node.machine().fork("discard", () -> discard(replica));
       region.hit("simulation.replica-discarded");
       return;
     }
@@ -61,6 +61,13 @@ public final class DamagedStores implements RegionFault {
       region.hit("simulation.store-salvaged");
     }
     node.resume(false);
+  }
+
+  private static void discard(StorageReplica replica) {
+    long slot = replica.state().appliedSlot();
+    if (replica.scrub().beginCheck(slot)) {
+      replica.scrub().discard(slot);
+    }
   }
 
   /// Removes keys from a stopped node's store as a salvage would, unless the store rejects writes.

@@ -383,6 +383,10 @@ class ReplicaBugsTest extends MutantSuite {
             .caughtBy(
                 "ScrubTest.checkThatOverlapsAFindingKeepsTheRightReplica",
                 "the findings after the overlap"),
+        mutant("a superseded check discards a replica")
+            .patch("replication/replica/ScrubAccess.java", "slot != checkedSlot", "slot < 0")
+            .caughtBy(
+                "ScrubTest.aSupersededCheckCannotDiscardTheRightReplica", "the only right copy"),
         mutant("a repair accepts a replica that an earlier repair has overwritten")
             .patch(
                 "service/scrub/ReplicaCheck.java", "rebuilt.contains(source)", "rebuilt.isEmpty()")

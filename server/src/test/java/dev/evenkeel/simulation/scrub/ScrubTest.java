@@ -25,8 +25,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -348,6 +350,42 @@ class ScrubTest {
         .as("the findings after the overlap")
         .containsExactly("replica open 0");
     assertThat(get(nodes.get(2), item)).isEqualTo(right);
+  }
+
+  /// The request of a stalled check arrives after a later one has found that the majority is wrong.
+  @Test
+  void aSupersededCheckCannotDiscardTheRightReplica() throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    byte[] right = get(nodes.get(2), item);
+    AtomicReference<ScrubMessage.@Nullable Poll> late = new AtomicReference<>();
+    calls.region.whenReceived(message -> {
+      if (message instanceof ScrubMessage.Poll poll
+          && poll.task() instanceof ScrubMessage.Discard) {
+        late.compareAndSet(null, poll);
+      }
+      return message;
+    });
+    ZonedNode victim =
+        nodes.stream().filter(node -> node != calls.region.leader(table)).findFirst().orElseThrow();
+    set(victim, item, null);
+    region.scrub();
+    region.assertAllEqual();
+    List<ZonedNode> others = nodes.stream().filter(node -> node != victim).toList();
+    for (ZonedNode other : others) {
+      set(other, item, null);
+    }
+    assertThat(findings(region.scrub())).contains("replica open 0");
+
+    Objects.requireNonNull(others.getFirst().storage())
+        .messenger()
+        .call(
+            Objects.requireNonNull(victim.storage()).self(),
+            Objects.requireNonNull(late.get()),
+            Duration.ofSeconds(5),
+            _ -> {});
+    calls.sleep(10 * SECOND);
+
+    assertThat(get(victim, item)).as("the only right copy").isEqualTo(right);
   }
 
   @Test
