@@ -120,12 +120,16 @@ check-launchers: ## check the npm and Python packages with Prettier, ESLint, Typ
 	ruff check $(RUFF)
 	mypy --strict --cache-dir target/mypy $(PYTHON)
 
+# What a seed does depends on these paths, relative to the directory server.
+SIMULATED = -- . ../pom.xml
+
 simulator:
 	@$(MAVEN) --quiet -pl server test-compile dependency:build-classpath -Dmdep.outputFile=target/libraries
 
 simulate: simulator ## simulate with fresh seeds for MINUTES=10; SCENARIO=name SEED=n repeats a failure; see docs/internals/testing.md
 	@cd server && $(SIMULATOR_JAVA) -ea -Xmx2g $(SHORT_RUN) -XX:+ExitOnOutOfMemoryError \
 	  $(foreach name,SCENARIO EXCEPT MINUTES COVER JOBS FROM SEED FAULTS UNTIL,'-Dsimulate.$(name)=$($(name))') \
+	  -Dsimulate.COMMIT=$$(test -n "$$(git status --porcelain $(SIMULATED))" || git log -1 --format=%h --abbrev=12 $(SIMULATED)) \
 	  dev.evenkeel.simulation.seeds.SeedRunner ../checks/failing-seeds.txt
 
 model: ## model-check the TLA+ specification and its mutants; see spec/README.md

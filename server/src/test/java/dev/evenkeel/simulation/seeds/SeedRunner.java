@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -25,6 +27,11 @@ final class SeedRunner {
 
   private final SeedSchedule schedule;
   private final Path failingSeeds;
+  private final Optional<SeedTally> tally;
+
+  /// The seeds whose next pass is not fresh: those that have run in this search, or failed before.
+  private final Set<Seed> known;
+
   private final Deque<Worker> idle = new ArrayDeque<>();
   private final List<Seed> failed = new ArrayList<>();
   private final CompletionService<Run> runs =
@@ -32,7 +39,10 @@ final class SeedRunner {
 
   private record Run(Worker worker, Seed seed, Optional<Simulation.Outcome> outcome, long nanos) {}
 
-  SeedRunner(SeedSchedule schedule, Path failingSeeds) {
+  SeedRunner(SeedSchedule schedule, Path failingSeeds, Optional<SeedTally> tally)
+      throws IOException {
+    this.tally = tally;
+    this.known = new HashSet<>(read(failingSeeds));
     this.schedule = schedule;
     this.failingSeeds = failingSeeds;
   }
@@ -77,7 +87,13 @@ final class SeedRunner {
     SeedSchedule schedule =
         new SeedSchedule(selected, read(failingSeeds), from, number("COVER", 0) != 0);
     System.out.println("Drawing seeds with FROM=" + from);
-    return new SeedRunner(schedule, failingSeeds).run(jobs, budget);
+    // With FROM, the seeds may have been counted before.
+    Optional<SeedTally> tally =
+        variable("COMMIT").isEmpty() || !variable("FROM").isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                new SeedTally(failingSeeds.resolveSibling("seeds.tsv"), variable("COMMIT")));
+    return new SeedRunner(schedule, failingSeeds, tally).run(jobs, budget);
   }
 
   /// Returns whether all seeds passed, and reached the required coverage.
@@ -116,7 +132,11 @@ final class SeedRunner {
   }
 
   private void finish(Run run) throws IOException {
-    if (run.outcome.isPresent() && !schedule.differs(run.seed, run.outcome.get())) {
+    boolean hasPassed = run.outcome.isPresent() && !schedule.differs(run.seed, run.outcome.get());
+    if ((known.add(run.seed) || !hasPassed) && tally.isPresent()) {
+      tally.get().add(run.seed.scenario(), hasPassed);
+    }
+    if (hasPassed) {
       schedule.onPassed(run.seed, run.outcome.get(), run.nanos);
       idle.add(run.worker);
       return;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,10 +74,23 @@ class SeedRunnerTest {
     SeedSchedule schedule =
         covering(scenario("log", 1, Goal.NONE), scenario("unknown", 1, Goal.NONE));
 
-    assertThat(new SeedRunner(schedule, file).run(1, Duration.ZERO)).isFalse();
+    SeedTally tally = new SeedTally(directory.resolve("tally"), "abc");
+    assertThat(new SeedRunner(schedule, file, Optional.of(tally)).run(1, Duration.ZERO)).isFalse();
+    assertThat(Files.readAllLines(tally.file()))
+        .contains("abc\tlog\t1\t0\t1", "abc\tunknown\t0\t1\t0");
 
     assertThat(SeedRunner.read(file)).extracting(Seed::scenario).containsExactly("unknown");
     assertThat(schedule.report()).containsPattern("log +1 +0");
+  }
+
+  @Test
+  void searchesAddUpByCommit(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("tally");
+    for (boolean hasPassed : List.of(true, true, false, true)) {
+      new SeedTally(file, "abc").add("log", hasPassed);
+    }
+    new SeedTally(file, "def").add("log", true);
+    assertThat(Files.readAllLines(file)).endsWith("abc\tlog\t3\t1\t1", "def\tlog\t1\t0\t1");
   }
 
   @Test
