@@ -68,10 +68,6 @@ final class ReleasedDataTest {
     return Archive.all().stream().filter(Archive::hasWrittenData);
   }
 
-  static List<Archive> nodes() throws IOException {
-    return Archive.of(Form.NODES);
-  }
-
   static List<Archive> keys() throws IOException {
     return Archive.of(Form.KEYS);
   }
@@ -84,7 +80,10 @@ final class ReleasedDataTest {
     if (archive.form() == Form.REGION) {
       assertVersionCanBeKept(directory);
     }
-    try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
+    try (ReleasedRegion region =
+            archive.form() == Form.NODES
+                ? startAmidMigration(directory)
+                : ReleasedRegion.start(archive.form(), directory);
         DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret");
         DynamoDbStreamsClient streams = streams(region.endpoint())) {
       assertThat(ddb.listTables().tableNames())
@@ -114,18 +113,18 @@ final class ReleasedDataTest {
 
   /// A migration marks the directory, and then stores the version. Node 1 has crashed between the
   /// two steps, node 2 before them, and node 3 stays down until the others have finished.
-  @ParameterizedTest
-  @MethodSource("nodes")
-  @Execution(CONCURRENT)
-  void aQuorumCompletesAnInterruptedMigration(Archive archive) throws Exception {
-    Path directory = archive.unpack(home);
+  private static ReleasedRegion startAmidMigration(Path directory) throws Exception {
     Files.writeString(directory.resolve("node-1").resolve(MARKER), FORMAT + Feature.OLDEST + "\n");
     var nodes = ReleasedRegion.nodes();
-    try (ReleasedRegion quorum = ReleasedRegion.startNodes(directory, nodes, List.of(1, 2))) {
-      assertMigrated(quorum, directory.resolve("node-2"));
-      try (ReleasedRegion late = ReleasedRegion.startNodes(directory, nodes, List.of(3))) {
-        assertMigrated(late, directory.resolve("node-3"));
-      }
+    ReleasedRegion region = ReleasedRegion.startNodes(directory, nodes, List.of(1, 2));
+    try {
+      assertMigrated(region, directory.resolve("node-2"));
+      region = ReleasedRegion.startNodes(directory, nodes, List.of(3)).with(region);
+      assertMigrated(region, directory.resolve("node-3"));
+      return region;
+    } catch (Exception | AssertionError e) {
+      region.close();
+      throw e;
     }
   }
 
@@ -135,7 +134,6 @@ final class ReleasedDataTest {
         .contains("\"clusterVersion\":" + Feature.OLDEST);
     try (DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
       assertItems(ddb);
-      assertIndexes(ddb);
     }
   }
 

@@ -137,7 +137,12 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
   }
 
   /// Stops the nodes concurrently. Otherwise the last one would wait to hand leadership to nodes
-  /// that are gone.
+  /// that are gone. Returns the processes of both. Clients connect to this one's.
+  ReleasedRegion with(ReleasedRegion others) {
+    return new ReleasedRegion(
+        Stream.concat(processes.stream(), others.processes.stream()).toList());
+  }
+
   @Override
   public void close() {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
