@@ -52,7 +52,7 @@ public final class SettingsFile {
   public static Map<String, SettingValue> read(Path path) throws CommandException {
     try {
       String text = StrictText.decode(path.toString(), Files.readAllBytes(path));
-      return parse(path, text.lines().map(String::strip).toList());
+      return parse(path, text.lines().map(String::stripTrailing).toList());
     } catch (StrictText.InvalidException e) {
       throw CommandException.usage(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -74,12 +74,18 @@ public final class SettingsFile {
     Map<String, SettingValue> settings = new HashMap<>();
     for (int i = 0; i < lines.size(); i++) {
       int number = i + 1;
-      String text = lines.get(i);
+      String text = lines.get(i).strip();
       if (text.isEmpty() || text.startsWith("#") || text.startsWith("!")) {
         continue;
       }
-      while (CONTINUED.matcher(text).find() && i + 1 < lines.size()) {
-        text += "\n" + lines.get(++i);
+      if (text.startsWith(";") || text.startsWith("//") || text.startsWith("[")) {
+        throw error(path, number, "this is not a setting; remove the line, or start it with #");
+      }
+      // After a path that ends with a backslash, the next setting would become part of the path.
+      while (CONTINUED.matcher(text).find()
+          && i + 1 < lines.size()
+          && lines.get(i + 1).matches("\\s.*")) {
+        text += "\n" + lines.get(++i).strip();
       }
       Entry entry = load(path, number, text);
       @Nullable String name = names.get(normalize(entry.name()).replaceFirst("^evenkeel", ""));
@@ -106,7 +112,7 @@ public final class SettingsFile {
       throw error(
           path,
           line,
-          "a backslash starts an escape sequence; write / in a path, or \\\\ for a backslash");
+          "a backslash starts an escape sequence; write / in a path, or \\\\ for a backslash, and indent a line that continues another");
     }
     Properties loaded = new Properties();
     loaded.load(new StringReader(text));

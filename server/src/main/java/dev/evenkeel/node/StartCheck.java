@@ -68,6 +68,7 @@ final class StartCheck {
             .toList();
     for (Settings region : stored) {
       check.run(() -> DirectoryStart.check(region));
+      check.run(() -> DirectoryStart.requireRollingUpgrade(region));
     }
     @Nullable Path auditLog = settings.find(SecuritySettings.AUDIT_LOG);
     if (auditLog != null) {

@@ -92,11 +92,13 @@ class SettingsFileTest {
         "region=\"eu\" # ours           | line 2: a comment must be on its own line",
         "data-dir=\u201C/srv/a\u201D    | line 2: the value has a curly quote",
         "data-dir=/srv/a\u00A0          | or an invisible character; remove it",
-        ";in-memory=true                | line 2: unknown setting ';in-memory'",
-        "//in-memory=true               | line 2: unknown setting '//in-memory'",
+        ";in-memory=true                | line 2: this is not a setting; remove the line, or start it with #",
+        "//in-memory=true               | line 2: this is not a setting",
         "port=8000 the port             | port in FILE, line 2: '8000 the port' is not a number",
         "port=                          | port in FILE, line 2: '' is not a number",
-        "[server]                       | line 2: unknown setting '[server]' (valid settings: port,",
+        "[server]                       | line 2: this is not a setting",
+        "server=a                       | line 2: unknown setting 'server' (valid settings: port,",
+        "data-dir=/srv/data\\           | and indent a line that continues another",
       })
   void rejectsMisleadingSyntaxWithLineNumber(String line, String message) {
     assertRejected(("\n" + line + "\nzones=1\n").getBytes(StandardCharsets.UTF_8), message);

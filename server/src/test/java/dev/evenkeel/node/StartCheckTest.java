@@ -79,6 +79,19 @@ class StartCheckTest {
   }
 
   @Test
+  void aRollingUpgradeNeedsThePreviousClusterVersion() throws Exception {
+    Settings node =
+        settings("node=1 nodes=1=a@127.0.0.1:7001,2=b@127.0.0.1:7002,3=c@127.0.0.1:7003");
+    Path data = Files.createDirectories(node.dataDirectory());
+    Files.writeString(data.resolve("cluster"), "member 0123456789abcdef\n");
+    Files.writeString(data.resolve("evenkeel.format"), "evenkeel data directory, format 5\n");
+    assertThat(new NodeLauncher().check(node)).singleElement().asString().contains("finalize");
+
+    Files.writeString(data.resolve("evenkeel.format"), "evenkeel data directory, format 6\n");
+    assertThat(new NodeLauncher().check(node)).isEmpty();
+  }
+
+  @Test
   void runsBesideANodeAndChangesNothing() throws Exception {
     Path data = root.resolve("data");
     String directory = "--data-dir=" + data;

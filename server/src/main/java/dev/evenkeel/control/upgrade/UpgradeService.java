@@ -127,7 +127,7 @@ public final class UpgradeService implements Upgrades, MessageHandler<UpgradeMes
     String message;
     if (mayRollBack) {
       message =
-          "A rollback is possible. To raise the cluster version to "
+          "A rollback to the previous release is possible. To raise the cluster version to "
               + newest
               + (obstacles.isEmpty()
                   ? ", " + FINALIZE + "."

@@ -19,6 +19,12 @@ public enum Feature {
   /// This release's version.
   public static final int NEWEST = 7;
 
+  /// What an operator can do with a cluster whose version is below [#OLDEST].
+  public static final String MIGRATION_ADVICE =
+      "Run release 0.6.0 on every node, and run 'evenkeel upgrade finalize' first. Or stop all"
+          + " processes and start them with the new release, which cannot be rolled back (see"
+          + " Upgrades in the manual)";
+
   private final String description;
 
   Feature(String description) {

@@ -45,12 +45,11 @@ final class Handshake {
           isOurs ? Reason.OLD_VERSION : Reason.UNKNOWN_VERSION,
           String.format(
               Locale.ROOT,
-              "%s runs an earlier release below cluster version %d, so %s cannot run beside it."
-                  + " Upgrade to release 0.6.0 and run 'evenkeel upgrade finalize' first, or stop all"
-                  + " processes and start them with the new release (see Upgrades in the manual)",
+              "%s runs an earlier release below cluster version %d, so %s cannot run beside it. %s",
               describe(theirs),
               Feature.OLDEST,
-              describe(ours)));
+              describe(ours),
+              Feature.MIGRATION_ADVICE));
     }
     if (!sharesVersion(theirs)) {
       return rejection(

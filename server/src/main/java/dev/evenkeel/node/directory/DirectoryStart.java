@@ -55,6 +55,17 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
     return start;
   }
 
+  /// Fails if a cluster's node could not start beside the nodes of the release that it replaces.
+  public static void requireRollingUpgrade(Settings settings) throws IOException, CommandException {
+    if (settings.member() != null && DataDirectory.needsMigration(settings.dataDirectory())) {
+      throw CommandException.failure(
+          "the cluster version is below "
+              + Feature.OLDEST
+              + ", so this release cannot start while other nodes run an earlier one. "
+              + Feature.MIGRATION_ADVICE);
+    }
+  }
+
   /// A migration would end the rollback that `--keep-version` promises.
   private static void requireKeepableVersion(Settings settings)
       throws IOException, CommandException {
