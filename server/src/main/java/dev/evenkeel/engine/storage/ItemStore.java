@@ -69,6 +69,12 @@ public interface ItemStore extends AutoCloseable {
   /// but ends soon after [#retire].
   default void compact() throws IOException {}
 
+  /// Estimates the disk space that returns by itself: that of running compactions, and of the files
+  /// that await deletion.
+  default long transientBytes() {
+    return 0;
+  }
+
   /// Estimates the space that [#compact] would free. May block on the disk.
   default long deletedBytes() throws IOException {
     return 0;

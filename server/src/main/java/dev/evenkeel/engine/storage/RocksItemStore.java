@@ -404,6 +404,21 @@ public final class RocksItemStore implements ItemStore {
   }
 
   @Override
+  public long transientBytes() {
+    if (!references.acquire()) {
+      return 0;
+    }
+    try {
+      // RocksDB allocates the whole of a file, and a tenth more, when it begins to write it.
+      long unfinished = gauge("rocksdb.num-running-compactions") * RocksTuning.FILE_BYTES * 11 / 10;
+      long unused = Math.max(0, tuning.trackedBytes() - gauge("rocksdb.total-sst-files-size"));
+      return unfinished + unused;
+    } finally {
+      references.release();
+    }
+  }
+
+  @Override
   public StoreGauges gauges() {
     if (!references.acquire()) {
       return StoreGauges.NONE;

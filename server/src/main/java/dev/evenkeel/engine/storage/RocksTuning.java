@@ -128,6 +128,12 @@ final class RocksTuning implements AutoCloseable {
     setDeletionRate(bytesPerSecond == CompactionPace.FULL_SPEED ? 0 : bytesPerSecond);
   }
 
+  /// Returns the size of all finished data files, including the output of running compactions and
+  /// the files that await deletion.
+  long trackedBytes() {
+    return deletions.getTotalSize();
+  }
+
   void setDeletionRate(long bytesPerSecond) {
     deletions.setDeleteRateBytesPerSecond(bytesPerSecond);
   }

@@ -7,6 +7,7 @@ import dev.evenkeel.engine.storage.StoreGauges;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.platform.environment.Environment;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class DiskReserve {
   private static final System.Logger LOGGER = System.getLogger(DiskReserve.class.getName());
 
+  private static final Duration READING_AGE_MAX = Duration.ofSeconds(2);
   private static final int FIXED_UNITS = 4;
   private static final int COMPACTION_UNITS_MAX = 32;
 
@@ -35,6 +37,10 @@ public final class DiskReserve {
   /// The nodes that have reached their reserve, including this one. Usually empty.
   private final Set<Long> reached = ConcurrentHashMap.newKeySet();
 
+  /// Until when the log's reading of the free space may be from a compaction, on the monotonic
+  /// clock.
+  private long staleUntil;
+
   private volatile long reserveBytes;
   private volatile long spareBytes;
 
@@ -47,6 +53,7 @@ public final class DiskReserve {
     this.support = support;
     this.self = self;
     this.unit = unit;
+    this.staleUntil = environment.clock().monotonicNanos();
     this.reserveBytes = FIXED_UNITS * unit;
   }
 
@@ -60,6 +67,7 @@ public final class DiskReserve {
     if (free < 2 * compaction) {
       StoreGauges gauges = store.gauges();
       compaction = Math.min(compaction, gauges.fileBytes() + gauges.memtableBytes());
+      free = freeAfterCompactions(free, compaction);
     }
     reserveBytes = FIXED_UNITS * unit + compaction + (wasReached ? unit / 2 : 0);
     spareBytes = free - reserveBytes;
@@ -72,6 +80,25 @@ public final class DiskReserve {
               : "the disk has only its reserve of "
                   + (reserveBytes >> 20)
                   + " MB left: delete data, add nodes or enlarge the disk");
+    }
+  }
+
+  /// A compaction that uses its part of the reserve must not stop the writes, so that space counts
+  /// as free. The log's reading can be a second old, which would not match the store's figure
+  /// during a compaction or just after it.
+  private long freeAfterCompactions(long lastReading, long compactionBytes) {
+    long borrowed = Math.min(compactionBytes, store.transientBytes());
+    long now = environment.clock().monotonicNanos();
+    if (borrowed > 0) {
+      staleUntil = now + READING_AGE_MAX.toNanos();
+    } else if (now - staleUntil >= 0) {
+      return lastReading;
+    }
+    try {
+      return environment.disk().freeBytes() + borrowed;
+    } catch (IOException _) {
+      // The log reports this.
+      return lastReading;
     }
   }
 
