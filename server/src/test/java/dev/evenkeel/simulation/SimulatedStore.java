@@ -25,6 +25,7 @@ public final class SimulatedStore implements ItemStore {
   private double coldProbability;
   private double readFailureProbability;
   private double writeFailureProbability;
+  private long transientBytes;
   private boolean failsFlushes;
   private int failures;
   private BiConsumer<byte[], byte[]> observer = (_, _) -> {};
@@ -178,6 +179,16 @@ public final class SimulatedStore implements ItemStore {
   @Override
   public long approximateBytes(byte[] from, byte[] to) {
     return store.approximateBytes(from, to);
+  }
+
+  /// Reports that a compaction takes this much space. The caller fills the disk accordingly.
+  public void compacting(long bytes) {
+    transientBytes = bytes;
+  }
+
+  @Override
+  public long transientBytes() {
+    return transientBytes;
   }
 
   @Override

@@ -69,6 +69,32 @@ class DiskReserveTest {
   }
 
   @Test
+  void aCompactionUsesItsPartOfTheReserveWithoutStoppingWrites() {
+    group.start(0);
+    for (int i = 0; i < 40; i++) {
+      assertOk(
+          call(
+              "PutItem",
+              TABLE
+                  + ",'Item':{'pk':{'S':'%d'},'sk':{'S':'0'},'pad':{'S':'%s'}}"
+                      .formatted(i, "x".repeat(100_000))));
+    }
+    String put = TABLE + ",'Item':{" + KEY + ",'v':{'S':'x'}}";
+    long unit = ZonedRegion.LOG.reserveBytes();
+    for (ZonedNode node : group.region.nodes()) {
+      node.machine().store().compacting(4 * unit);
+      node.machine().disk().fillUpTo(5 * unit);
+    }
+    group.calls.sleep(3 * SECOND);
+    assertOk(call("PutItem", put));
+
+    group.region.nodes().forEach(node -> node.machine().store().compacting(0));
+    group.region.nodes().forEach(node -> node.machine().disk().fillUpTo(5 * unit));
+    group.calls.sleep(3 * SECOND);
+    assertThat(call("PutItem", put).body()).contains("nearly full");
+  }
+
+  @Test
   void newNodesEndTheOutage() {
     ZonedRegion region = ZonedRegion.growing(new Simulator(1), 3, ZonedRegion.LOG);
     Calls calls = new Calls(region);
