@@ -137,11 +137,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "service/archive/ArchiveGuard.java",
                 "boolean isExempt = id.isEmpty() && !setup.options.archivesAll();",
                 "boolean isExempt = true;")
-            .patch(
-                "service/archive/ArchiveGuard.java",
-                "return identity.cached();",
-                "return ArchiveIdentity.NONE;")
-            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(5), broken(Guarantee.DURABLE)),
+            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(7), broken(Guarantee.DURABLE)),
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "+ details(record)", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.TRIGGERED)),
@@ -176,7 +172,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "engine/paxos/BallotTimeouts.java",
                 "normal.toNanos() << doublings",
                 "normal.toNanos()")
-            .caughtBy(powerFailureOnNarrowLinks().seed(19), "no replica of the table's partition"));
+            .caughtBy(powerFailureOnNarrowLinks().seed(24), "no replica of the table's partition"));
   }
 
   /// Returns a plan that repeats one step in the region that has three nodes.

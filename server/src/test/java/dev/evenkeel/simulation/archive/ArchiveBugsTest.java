@@ -32,7 +32,7 @@ class ArchiveBugsTest extends MutantSuite {
         mutant("continues a preload that has lost items")
             .patch("replication/replica/Preload.java", "hasLostItems = true;", "")
             .caughtBy(
-                simulation("preload on one node", PreloadScenario::runAlone).seed(15),
+                simulation("preload on one node", PreloadScenario::runAlone).seed(23),
                 "the restored items"));
   }
 
@@ -107,7 +107,10 @@ class ArchiveBugsTest extends MutantSuite {
                 "each.sinceMicros + Coverage.LEDGER_LOOKAHEAD",
                 "each.sinceMicros")
             .caughtBy(
-                "UnarchivedPeriodTest.ledgerMayResumeJustAfterTheTable",
+                simulation(
+                        "an unarchived period",
+                        UnarchivedPeriodTest::assertNoGapAfterUnarchivedPeriod)
+                    .seed(2),
                 "known gap in the transaction ledger"),
         mutant("reports a gap in the ledger from a time without tables")
             .patch("service/archive/AuditRound.java", "|| concernsATable(gap)", "|| gap.to() > 0")

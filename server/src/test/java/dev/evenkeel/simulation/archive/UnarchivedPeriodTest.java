@@ -4,7 +4,6 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.Silence;
-import dev.evenkeel.simulation.TestSeed;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
@@ -22,13 +21,7 @@ class UnarchivedPeriodTest {
     assertNoGapAfterUnarchivedPeriod(1);
   }
 
-  /// With this seed, the ledger's first snapshot is taken 0.5 s after the table's period starts.
-  @Test
-  void ledgerMayResumeJustAfterTheTable() {
-    assertNoGapAfterUnarchivedPeriod(1_825_846_260 - TestSeed.VALUE);
-  }
-
-  private static void assertNoGapAfterUnarchivedPeriod(long seed) {
+  static void assertNoGapAfterUnarchivedPeriod(long seed) {
     ArchivedRegion region =
         new ArchivedRegion(
             seed, each -> each.archiveOptions(ZonedRegion.ARCHIVED.recoverableTablesOnly()));

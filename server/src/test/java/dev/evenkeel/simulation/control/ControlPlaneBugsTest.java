@@ -143,14 +143,11 @@ class ControlPlaneBugsTest extends MutantSuite {
             .patch("cluster/message/RequestCodec.java", "VERSION = 0x01;", "VERSION = 0x02;")
             .caughtBy(
                 "MixedVersionsTest.usesOnlyTheFormatsOfTheOldestVersion", "receives a format"),
-        mutant("stores the cluster version before finalization")
-            .patch(
-                "cluster/catalogue/ClusterVersion.java",
-                "record.getOrElse(State.NEVER_FINALIZED)",
-                "record.createIfAbsent(() -> State.NEVER_FINALIZED)")
+        mutant("stores a new format before finalization")
+            .patch("cluster/catalogue/ClusterVersion.java", "current() >= Feature.NEWEST", "true")
             .caughtBy(
                 "MixedVersionsTest.usesOnlyTheFormatsOfTheOldestVersion",
-                "system key cluster-version"),
+                "cluster version 6 cannot read"),
         mutant("stores a record per partition")
             .patch(
                 "control/autoadmin/table/Placement.java",
@@ -182,10 +179,10 @@ class ControlPlaneBugsTest extends MutantSuite {
         mutant("writes a new archive object")
             .patch(
                 "service/archive/ArchiveLayout.java",
-                "directory(\"progress\")",
-                "directory(\"progress-v2\")")
+                "directory(\"writers\")",
+                "directory(\"writers-v2\")")
             .caughtBy(
                 "MixedVersionsTest.usesOnlyTheFormatsOfTheOldestVersion",
-                "object regions/#/progress-v2/#"));
+                "object regions/#/writers-v2/"));
   }
 }
