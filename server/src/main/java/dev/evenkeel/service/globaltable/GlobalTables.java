@@ -124,10 +124,12 @@ public final class GlobalTables {
 
   /// Starts a verification in all regions, and returns its number. Blocks.
   public long verify(Table table) {
+    // A peer may already have begun the next number on its schedule, and would then report what it
+    // has compared before this request. It cannot go further without this region.
     return statuses
         .update(
             table,
-            status -> status.verifying(status.verification() + 1, region.time().wallMillis()))
+            status -> status.verifying(status.verification() + 2, region.time().wallMillis()))
         .verification();
   }
 
