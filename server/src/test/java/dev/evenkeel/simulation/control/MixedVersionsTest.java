@@ -35,6 +35,7 @@ class MixedVersionsTest {
         admin.awaitHealthy();
         witness.check();
       }
+      witness.checkBackup();
     }
   }
 }

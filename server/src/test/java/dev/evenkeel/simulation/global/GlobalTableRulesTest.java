@@ -147,7 +147,10 @@ class GlobalTableRulesTest extends ThreeRegions {
 
   @Test
   void aSplitParentsWritesAreSentAndHoldBackTheFloor() {
-    world.drop(ThreeRegions::isReplicate);
+    // There is no floor until every region has confirmed a time.
+    sleep(3);
+    // West keeps confirming its own writes, so only east holds back the floor.
+    world.drop(request -> isReplicate(request) && request.from().equals("east"));
     IntStream.range(0, 12).forEach(key -> east.put("k" + key, "v"));
     east.calls.ok("SplitPartition", "{'TableName':'global','At':'80'}");
     east.calls.ok("SplitPartition", "{'TableName':'global','At':'40'}");
