@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Drives the loading of backups into tables that are being restored, and deletes the objects of
@@ -64,7 +63,6 @@ public final class RestoreCoordinator {
 
   private final ArchiveContext context;
   private final Groups groups;
-  private final RandomGenerator random;
   private final BackgroundTask task;
 
   /// Accessed only by the background task.
@@ -109,7 +107,6 @@ public final class RestoreCoordinator {
     this.context = context;
     this.groups = groups;
     this.cooldown = new RetryCooldown(context.scheduler(), Work.RESTORE, context.time());
-    this.random = context.environment().entropy().stream("restores");
     this.task = BackgroundTask.onDemand("restore-coordinator", this::runOnce);
     context.loading().onChange(task::wake);
     context.backups().onChange(context.catalogue(), task::wake);

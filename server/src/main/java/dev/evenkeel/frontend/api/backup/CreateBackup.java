@@ -82,7 +82,7 @@ final class CreateBackup implements Operation.Blocking {
   ///
   /// @param newId returns the ID for a creation time
   Backup create(Table table, String name, LongFunction<String> newId) {
-    BackupStore backups = rules.requireArchive().backups();
+    rules.requireArchive();
     if (!table.servesClients()) {
       throw ApiException.of(
           ApiException.Kind.TABLE_IN_USE,
