@@ -69,8 +69,7 @@ public interface ItemStore extends AutoCloseable {
   /// but ends soon after [#retire].
   default void compact() throws IOException {}
 
-  /// Estimates the disk space that returns by itself: that of running compactions, and of the files
-  /// that await deletion.
+  /// Estimates the disk space that running compactions and files awaiting deletion use temporarily.
   default long transientBytes() {
     return 0;
   }
