@@ -42,6 +42,13 @@ public final class Evidence {
 
   /// Writes one line per pair, with its key and its value in hexadecimal.
   private static void save(ScrubJob job, ScrubMessage.Discard request) throws IOException {
+    Disk disk = job.node().environment().disk();
+    String name =
+        DIRECTORY + "/partition-" + job.partition().group() + "-slot-" + request.slot() + ".txt";
+    if (disk.exists(name)) {
+      // A repeated request would replace the wrong data with the rebuilt data.
+      return;
+    }
     StringBuilder text = new StringBuilder();
     for (StoredKeys.Range range : PartitionKeys.everything(job.partition())) {
       Bytes from = Collections.max(List.of(request.from(), new Bytes(range.from())));
@@ -55,16 +62,8 @@ public final class Evidence {
         }
       }
     }
-    Disk disk = job.node().environment().disk();
     disk.createDirectory(DIRECTORY);
-    try (Disk.File file =
-        disk.open(
-            DIRECTORY
-                + "/partition-"
-                + job.partition().group()
-                + "-slot-"
-                + request.slot()
-                + ".txt")) {
+    try (Disk.File file = disk.open(name)) {
       file.write(0, ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.US_ASCII)));
     }
   }
