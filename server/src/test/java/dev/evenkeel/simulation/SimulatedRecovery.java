@@ -13,6 +13,7 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.replication.storagenode.TrustedTimeFile;
 import dev.evenkeel.service.archive.FencedArchive;
 import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.simulation.control.Calls;
@@ -75,6 +76,10 @@ public final class SimulatedRecovery {
                 Recovery.Plan plan =
                     new Recovery(environment, all, archive, ScratchStore::inMemory).build(store);
                 NodeFile.create(environment.disk(), region.name(), plan.identity());
+                // The command replaces the store and the identity, and leaves this file in place.
+                environment
+                    .disk()
+                    .replace(TrustedTimeFile.NAME, before.disk().readText(TrustedTimeFile.NAME));
                 if (archive != null) {
                   FencedArchive.fence(archive, plan.cluster());
                 }
