@@ -55,7 +55,7 @@ VARIANTS ?= portable linux-arm64
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test one test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate model mutants fuzz fuzz-parsers chaos soak soak-guarantees soak-growth upgrade-test conformance clients bench figures scale growth package dist dist-test deploy-test clean
+.PHONY: help build test one test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate time-to-catch model mutants fuzz fuzz-parsers chaos soak soak-guarantees soak-growth upgrade-test conformance clients bench figures scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -131,6 +131,9 @@ simulate: simulator ## simulate with fresh seeds for MINUTES=10; SCENARIO=name S
 	  $(foreach name,SCENARIO EXCEPT MINUTES COVER JOBS FROM SEED FAULTS UNTIL,'-Dsimulate.$(name)=$($(name))') \
 	  -Dsimulate.COMMIT=$$(test -n "$$(git status --porcelain $(SIMULATED))" || git log -1 --format=%h --abbrev=12 $(SIMULATED)) \
 	  dev.evenkeel.simulation.seeds.SeedRunner ../checks/failing-seeds.txt
+
+time-to-catch: simulator ## time how long fresh seeds take to catch each all-features mutant, for up to SECONDS=600 each; FULL=1 uses only full plans
+	@cd server && $(SIMULATOR_JAVA) -ea -Xmx2g $(SHORT_RUN) dev.evenkeel.simulation.mutant.TimeToCatch $(or $(SECONDS),600) $(if $(FULL),full)
 
 model: ## model-check the TLA+ specification and its mutants; see spec/README.md
 	./spec/run --jobs $(or $(JOBS),1) $(if $(LONG),--long) $(if $(IF_CHANGED),--if-changed)

@@ -1,5 +1,6 @@
 package dev.evenkeel.guarantees;
 
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -142,6 +143,23 @@ public final class RegionClock {
             shownAt(step) < shownAt(step - 1)
                 && shownAt(step) - TOLERANCE <= shown
                 && shown <= shownAt(step - 1) + TOLERANCE);
+  }
+
+  /// Returns the moments at which the clocks were set back over any time in a range.
+  public List<Period> stepsBackOver(long fromShown, long toShown) {
+    return steps()
+        .filter(step ->
+            shownAt(step) < shownAt(step - 1)
+                && shownAt(step) - TOLERANCE <= toShown
+                && fromShown <= shownAt(step - 1) + TOLERANCE)
+        .mapToObj(step -> new Period(step, step))
+        .toList();
+  }
+
+  /// Whether what the clocks showed within five seconds of a moment overlaps a range.
+  public boolean hasShownAround(long time, long fromShown, long toShown) {
+    Period around = new Period(Math.max(0, time - 5 * TOLERANCE), time + 5 * TOLERANCE);
+    return lowest(around) <= toShown && fromShown <= highest(around);
   }
 
   /// Whether the clocks jumped ahead within five seconds after a time, and were set back later. A

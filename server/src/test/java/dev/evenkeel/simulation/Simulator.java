@@ -130,7 +130,7 @@ public final class Simulator {
 
   /// Adds an entry to the trace.
   public void trace(String actor, String what, long detail) {
-    hash = mix(mix(mix(mix(hash, nowNanos), text(actor)), text(what)), detail);
+    hash = mix(mix(mix(mix(hash, nowNanos), actor.hashCode()), what.hashCode()), detail);
     if (tail.size() == TAIL_EVENTS) {
       tail.removeFirst();
     }

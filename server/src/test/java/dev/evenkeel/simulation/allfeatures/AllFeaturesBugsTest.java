@@ -65,6 +65,24 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("imports items from a damaged object")
             .patch("service/transfer/ImportStages.java", "found.size() > damaged.size()", "false")
             .caughtBy(plan(Procedure.EXPORT_AND_IMPORT).seed(1), broken(Guarantee.READS)),
+        mutant("every restore from another archive fails")
+            .patch(
+                "control/backups/RestoreFromSource.java",
+                "if (archives == null) {",
+                "if (archives == null || request.has(SOURCE)) {")
+            .caughtBy(plan(Procedure.RESTORE_ELSEWHERE).seed(1), "FAILED_RESTORE_ELSEWHERE of"),
+        mutant("every incremental export fails")
+            .patch(
+                "frontend/api/transfer/ExportTableToPointInTime.java",
+                "|| !request.need(INCREMENTAL).has(FROM)",
+                "|| request.need(INCREMENTAL).has(FROM)")
+            .caughtBy(plan(Procedure.EXPORT_CHANGES).seed(1), "FAILED_INCREMENTAL_EXPORT of"),
+        mutant("an incremental export omits deletions")
+            .patch(
+                "service/transfer/ExportStages.java",
+                "if (!Objects.equals(before, after)) {",
+                "if (after != null && !after.equals(before)) {")
+            .caughtBy(plan(Procedure.EXPORT_CHANGES).seed(1), broken(Guarantee.EXACT)),
         mutant("a resumed bulk put writes its items again")
             .patch("replication/partition/BulkPutEvaluation.java", "record < next", "record < 0")
             .caughtBy(plan(Procedure.BULK_PUT).seed(1), broken(Guarantee.BULK)),

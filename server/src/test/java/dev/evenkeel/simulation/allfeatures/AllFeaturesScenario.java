@@ -10,9 +10,11 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
+import dev.evenkeel.simulation.seeds.Exempted;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// One run of a [Plan], fully determined by its seed.
 public final class AllFeaturesScenario {
@@ -23,7 +25,7 @@ public final class AllFeaturesScenario {
   private final Deployment all;
 
   /// @param events the probes that have fired in any region
-  public record Result(long traceHash, Set<String> events) {}
+  public record Result(long traceHash, Set<String> events, List<Exempted> exempted) {}
 
   private AllFeaturesScenario(Plan plan, RetentionLimits retention) {
     this.plan = plan;
@@ -52,7 +54,7 @@ public final class AllFeaturesScenario {
     }
     Set<String> events = new TreeSet<>();
     all.clusters.forEach(each -> events.addAll(each.region.telemetry().probes().counts().keySet()));
-    return new Result(all.simulator.traceHash(), events);
+    return new Result(all.simulator.traceHash(), events, all.exempted());
   }
 
   private void start() {
@@ -64,14 +66,12 @@ public final class AllFeaturesScenario {
       Cluster cluster =
           Cluster.start(all, name, nodes, Cluster.ArchiveBucket.create(all.simulator), version);
       all.clusters.add(cluster);
-      cluster.create(Cluster.ORDERS, new Dataset());
-      cluster.create(Cluster.PLAIN, new Dataset());
+      if (plan.isBusy(all.clusters.size() - 1)) {
+        cluster.create(Cluster.ORDERS, new Dataset());
+        cluster.create(Cluster.PLAIN, new Dataset());
+      }
     }
-    all.world.pairAll();
-    Cluster first = all.any(all.clusters);
-    first.create(Site.TABLE, all.global);
-    all.sleep(SECOND);
-    all.others(first).forEach(cluster -> new ReplicaChanges(cluster).add());
+    @Nullable Cluster first = hasPeers() ? createGlobalTable() : null;
     for (Cluster cluster : all.clusters) {
       cluster.resources.change();
       if (plan.isUpgraded()) {
@@ -79,12 +79,31 @@ public final class AllFeaturesScenario {
         new NodeChanges(cluster).upgrade();
         all.sleep(2 * SECOND);
       }
-      cluster.triggers.ensure();
-      cluster.destinations.ensure();
-      CheckedVectors.ensure(cluster.calls, Cluster.ORDERS);
+      cluster.ensureConsumers();
+      if (plan.has(Part.VECTORS) && cluster.tables.containsKey(Cluster.ORDERS)) {
+        CheckedVectors.ensure(cluster.calls, Cluster.ORDERS);
+      }
     }
-    CheckedVectors.ensure(first.calls, Site.TABLE);
-    all.clusters.forEach(cluster -> cluster.global().awaitSettled());
+    if (first != null) {
+      if (plan.has(Part.VECTORS)) {
+        CheckedVectors.ensure(first.calls, Site.TABLE);
+      }
+      all.clusters.forEach(cluster -> cluster.global().awaitSettled());
+    }
+  }
+
+  private boolean hasPeers() {
+    return plan.regions() > 1;
+  }
+
+  /// Returns the cluster that has created it.
+  private Cluster createGlobalTable() {
+    all.world.pairAll();
+    Cluster first = all.any(all.clusters);
+    first.create(Site.TABLE, all.global);
+    all.sleep(SECOND);
+    all.others(first).forEach(cluster -> new ReplicaChanges(cluster).add());
+    return first;
   }
 
   private void take(Plan.Step step) {
@@ -106,8 +125,15 @@ public final class AllFeaturesScenario {
     Cluster cluster = all.clusters.get(step.region());
     all.note(step.procedure() + " in " + cluster.name());
     step.procedure().run(cluster);
-    all.clusters.forEach(each -> each.triggers.ensure());
-    all.clusters.forEach(each -> each.destinations.ensure());
+    if (step.procedure().interruptsJobs()) {
+      cluster.noteInterruption();
+    }
+    if (plan.has(Part.TRIGGERS)) {
+      all.clusters.forEach(each -> each.triggers.ensure());
+    }
+    if (plan.has(Part.KINESIS)) {
+      all.clusters.forEach(each -> each.destinations.ensure());
+    }
     if (all.random.nextBoolean()) {
       all.note("checking");
       all.clusters.forEach(this::check);
@@ -127,20 +153,25 @@ public final class AllFeaturesScenario {
     all.awaitCalm();
     all.note("all trouble has ended");
     all.clusters.forEach(Cluster::acceptClock);
+    List<Runnable> transactions =
+        all.clusters.stream()
+            .map(each -> each.table(hasPeers() ? Site.TABLE : Cluster.ORDERS).expectTransaction())
+            .toList();
     for (Cluster cluster : all.clusters) {
       check(cluster);
-      cluster.global().awaitTransaction();
       new Copies(cluster).checkRestorable();
       // Comes second, because the other check waits until a clock's correction is recorded.
       cluster.housekeeping.checkHistory();
     }
-    all.checkConvergence();
+    transactions.forEach(Runnable::run);
+    if (hasPeers()) {
+      all.checkConvergence();
+    }
     all.clusters.forEach(cluster -> cluster.tables.values().forEach(CheckedTable::pause));
     for (Cluster cluster : all.clusters) {
       check(cluster);
       all.any(cluster.tables.values()).checkIndexes();
-      cluster.triggers.check();
-      cluster.destinations.check();
+      checkStreams(cluster);
       cluster.resources.checkRevoked();
       all.eventually(() -> {
         ClientResponse jobs = cluster.calls.ok("ListJobs", "{}");
@@ -149,8 +180,25 @@ public final class AllFeaturesScenario {
       });
     }
     Cluster any = all.any(all.clusters);
-    any.admin.scrub();
-    String replicas = any.site.verify().body();
-    Guarantee.CONVERGENT.require(replicas.contains("\"findings\":[]"), replicas);
+    if (plan.has(Part.SCRUB)) {
+      any.admin.scrub();
+    }
+    if (hasPeers()) {
+      String replicas = any.site.verify().body();
+      Guarantee.CONVERGENT.require(replicas.contains("\"findings\":[]"), replicas);
+    }
+  }
+
+  /// The check of a consumer includes that of its stream.
+  private void checkStreams(Cluster cluster) {
+    if (plan.has(Part.TRIGGERS)) {
+      cluster.triggers.check();
+    }
+    if (plan.has(Part.KINESIS)) {
+      cluster.destinations.check();
+    }
+    if (!plan.has(Part.TRIGGERS) && !plan.has(Part.KINESIS)) {
+      all.eventually(() -> cluster.tables.values().forEach(CheckedTable::checkStream));
+    }
   }
 }

@@ -47,7 +47,10 @@ final class CheckedTable {
     this.schema = Schema.of(all.variant(name));
     this.writer = new WritingClient(this);
     this.shards = new ShardWatcher(this);
-    this.clients = List.of(writer, new ReadingClient(this), shards);
+    this.clients =
+        all.plan.has(Part.SHARD_WATCHERS)
+            ? List.of(writer, new ReadingClient(this), shards)
+            : List.of(writer, new ReadingClient(this));
   }
 
   boolean hasRecovery() {
@@ -81,10 +84,10 @@ final class CheckedTable {
     writer.writeLargeItems();
   }
 
-  /// Waits for a write, which shows that the table is in use again.
-  void awaitTransaction() {
+  /// Returns what waits for a transaction from now on, which shows that the table is in use again.
+  Runnable expectTransaction() {
     int before = writer.transactions();
-    calls.await(view + " accepts a transaction", () -> writer.transactions() > before);
+    return () -> calls.await(view + " accepts a transaction", () -> writer.transactions() > before);
   }
 
   void checkItems() {

@@ -70,8 +70,11 @@ final class Cluster {
   /// When the clocks were first set.
   long firstClockStep = Long.MAX_VALUE;
 
-  /// Whether all nodes have crashed together. Another stop may then come during their elections.
-  boolean hadPowerFailure;
+  /// When all nodes have crashed together. Another stop may then come during their elections.
+  final List<Long> powerFailures = new ArrayList<>();
+
+  /// When a step of the clocks or a procedure has last been able to make a job fail.
+  private long interruptedAt = Long.MIN_VALUE;
 
   /// An object store, the network path to it, and its keys.
   record ArchiveBucket(ObservedObjects store, UnreliableObjects link, KeyRotation.KeyFile keys) {
@@ -114,7 +117,9 @@ final class Cluster {
     region.drawRebuildAfter();
     // With the default, shards roll over only when the clocks jump.
     region.shardLifetime =
-        deployment.seed % 4 == 0 ? null : Duration.ofSeconds(1 + Math.floorMod(deployment.seed, 7));
+        deployment.seed % 4 == 0 || !deployment.plan.has(Part.ROLLOVER)
+            ? null
+            : Duration.ofSeconds(1 + Math.floorMod(deployment.seed, 7));
     region.retention(deployment.retention);
     region.archiveAll(bucket.link);
     region.encryption = bucket.keys::of;
@@ -122,7 +127,8 @@ final class Cluster {
         archiveOptions(Duration.ofMillis(deployment.any(List.of(500, 500, 3_000)))));
     region.scrubOptions(
         new ScrubOptions(
-            Duration.ofSeconds(deployment.any(List.of(30, 3_600))),
+            Duration.ofSeconds(
+                deployment.plan.has(Part.SCRUB) ? deployment.any(List.of(30, 3_600)) : 0),
             64L << 20,
             Duration.ofMillis(200)));
   }
@@ -187,6 +193,7 @@ final class Cluster {
 
   void setClock(long errorMicros) {
     firstClockStep = Math.min(firstClockStep, deployment.now());
+    noteInterruption();
     region.clockError(errorMicros);
     clock.set(deployment.now(), SimulatedClock.WALL_MICROS_AT_START + errorMicros);
   }
@@ -217,6 +224,47 @@ final class Cluster {
   /// Whether the clocks were ever set, after which some times may not be restorable.
   boolean hadClockStep() {
     return firstClockStep != Long.MAX_VALUE;
+  }
+
+  void notePowerFailure() {
+    powerFailures.add(deployment.now());
+  }
+
+  void noteInterruption() {
+    interruptedAt = deployment.now();
+  }
+
+  /// Whether anything has happened since a time that can make a job fail.
+  boolean hadTroubleSince(long time) {
+    return interruptedAt >= time
+        || deployment.hasWrongClock()
+        || !deployment.couldArchiveSince(this, time);
+  }
+
+  /// Returns the time before which a copy must have every write, if it reports the given time.
+  long completeBefore(long reportedMicros, String table) {
+    deployment.count(Exemption.LOSS_AFTER_CLOCK_STEP);
+    if (!hadClockStep() || reportedMicros < clock.shownAt(firstClockStep - 1)) {
+      // A reported time trails the clock, so it can be from before the run began.
+      return reportedMicros < clock.shownAt(0)
+          ? 0
+          : clock.when(reportedMicros, deployment.now()).from();
+    }
+    long from = firstClockStep - RegionClock.TOLERANCE;
+    deployment.exempt(Exemption.LOSS_AFTER_CLOCK_STEP, table, deployment.since(from));
+    return from;
+  }
+
+  /// Whether the manual asks for a repair of the global replica that has just gone back in time.
+  boolean needsRepair() {
+    deployment.count(Exemption.FAULT_REPAIR_AFTER_WRONG_CLOCK);
+    if (deployment.hasUnreliableClocks) {
+      deployment.exempt(
+          Exemption.FAULT_REPAIR_AFTER_WRONG_CLOCK,
+          global().view,
+          deployment.since(global().since));
+    }
+    return deployment.hasUnreliableClocks;
   }
 
   long seconds() {
@@ -333,6 +381,16 @@ final class Cluster {
         operation,
         body,
         response -> response.isOk() || (!response.error().isEmpty() && !response.isServerError()));
+  }
+
+  /// Gives each table the consumers of its stream that the plan has.
+  void ensureConsumers() {
+    if (deployment.plan.has(Part.TRIGGERS)) {
+      triggers.ensure();
+    }
+    if (deployment.plan.has(Part.KINESIS)) {
+      destinations.ensure();
+    }
   }
 
   void finishJobs() {

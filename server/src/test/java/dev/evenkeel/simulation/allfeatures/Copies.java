@@ -24,15 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Backups, point-in-time restores, exports and imports. Each procedure only starts its jobs, so
-/// that they meet whatever happens next. A job may fail if there was trouble, but its result must
-/// be right.
+/// that they meet whatever happens next. A [CopyJob] may fail amid trouble, but its result must be
+/// right.
 final class Copies {
   /// How far a restore from another archive stays behind the end of its ledger, with rounding.
-  private static final long SOURCE_LAG = 5 * RegionClock.TOLERANCE;
+  static final long SOURCE_LAG = 5 * RegionClock.TOLERANCE;
 
   private final Cluster cluster;
   private final Deployment all;
@@ -53,6 +52,10 @@ final class Copies {
     cluster.site.once("SnapshotArchive", "{}");
   }
 
+  private CopyJob job(Exemption kind, Object table, @Nullable Long seconds) {
+    return new CopyJob(cluster, kind, table, isHealthy, seconds);
+  }
+
   private static void checkBackup(
       CheckedTable table, Map<String, String> items, Period period, boolean isWhole) {
     table.view.checkCopy(items, period);
@@ -67,18 +70,19 @@ final class Copies {
 
   private void backUp(CheckedTable table) {
     boolean isWhole = takesWholeBackups();
+    CopyJob job = job(Exemption.FAILED_BACKUP, table.view, null);
     long sent = all.now();
     ClientResponse created =
         cluster.site.once(
             "CreateBackup", "{'TableName':'%s','BackupName':'reused'}".formatted(table.name));
     Period request = all.since(sent);
-    if (!succeeded(created.isOk(), created)) {
+    if (!job.hasSucceeded(created.isOk(), created)) {
       return;
     }
     String arn = "'BackupArn':'%s'".formatted(Calls.member(created, "BackupArn"));
     cluster.pending.add(() -> {
       ClientResponse backup = cluster.awaitJob("DescribeBackup", "{" + arn + "}", "\"CREATING\"");
-      if (succeeded(backup.body().contains("\"AVAILABLE\""), backup)) {
+      if (job.hasSucceeded(backup.body().contains("\"AVAILABLE\""), backup)) {
         requireOverlap(reported(backup, "BackupCreationDateTime"), request);
         String copy = all.unique("restored");
         calls.okOr(
@@ -142,13 +146,18 @@ final class Copies {
   /// Restores a table into another region, which reads this cluster's archive while it is being
   /// written.
   void restoreElsewhere() {
-    restoreElsewhere(
-        cluster.bucket.link(), Calls.member(calls.ok("DescribeArchive", "{}"), "timeline"));
+    CopyJob job = job(Exemption.FAILED_RESTORE_ELSEWHERE, "a table of " + cluster.name(), null);
+    ClientResponse failure =
+        restoreElsewhere(
+            cluster.bucket.link(), Calls.member(calls.ok("DescribeArchive", "{}"), "timeline"));
+    if (failure != null) {
+      job.hasSucceeded(false, failure);
+    }
   }
 
   /// @param archive the cluster's archive, or a copy
-  /// @return why the restore has failed, or an empty string
-  String restoreElsewhere(ObjectStore archive, String timeline) {
+  /// @return why the restore has failed, or null
+  @Nullable ClientResponse restoreElsewhere(ObjectStore archive, String timeline) {
     Cluster target = all.any(all.others(cluster));
     String source = all.unique("source");
     target.region.restoreSources.put(
@@ -161,7 +170,7 @@ final class Copies {
             "{'Source':'%s','Region':'%s','Tables':{'%s':'%s'}}"
                 .formatted(source, timeline, name, copy));
     all.note(response.body());
-    if (succeeded(target.awaitCreated(copy) && response.isOk(), response)) {
+    if (target.awaitCreated(copy) && response.isOk()) {
       Period period =
           cluster.clock.whenTrailing(
               Instant.parse(response.body().replaceAll(".*as of (\\S+Z).*", "$1")).toEpochMilli()
@@ -174,9 +183,9 @@ final class Copies {
         table.view.checkCopy(items, period);
         table.view.checkTransactions(items, period);
       }
-      return "";
+      return null;
     }
-    String failure = (response.isOk() ? target.calls.ok("ListJobs", "{}") : response).body();
+    ClientResponse failure = response.isOk() ? target.calls.ok("ListJobs", "{}") : response;
     // Until the table is gone, its partitions keep reading the source and reporting its damage.
     target.awaitJob("DescribeTable", Calls.named(copy), "\"TableStatus\":\"DELETING\"");
     return failure;
@@ -189,6 +198,7 @@ final class Copies {
 
   /// @param seconds null for the latest time
   private void restore(CheckedTable table, @Nullable Long seconds) {
+    CopyJob job = job(Exemption.FAILED_RESTORE, table.view, seconds);
     String copy = all.unique("restored");
     long sent = all.now();
     ClientResponse response =
@@ -205,9 +215,11 @@ final class Copies {
     if (!isHealthy && all.random.nextInt(6) == 0) {
       // The operator cancels the restore.
       calls.delete(copy);
-    } else if (accepted(response, seconds)) {
+      return;
+    }
+    if (job.isAccepted(response)) {
       cluster.pending.add(() -> {
-        if (succeededAt(seconds, cluster.awaitCreated(copy), response)) {
+        if (job.hasSucceeded(cluster.awaitCreated(copy), response)) {
           check(table, take(copy), time(response, "RestoreDateTime"), seconds, request);
         }
       });
@@ -227,7 +239,8 @@ final class Copies {
       check(table, take(copy), time(response, "RestoreDateTime"), seconds, all.since(sent));
     } else {
       Guarantee.KEPT.require(
-          isAmbiguous(seconds) || cluster.clock.isNearStep(seconds * 1_000_000),
+          cluster.clock.isAmbiguous(seconds * 1_000_000)
+              || cluster.clock.isNearStep(seconds * 1_000_000),
           "cannot restore",
           table.view,
           "to",
@@ -267,20 +280,22 @@ final class Copies {
   }
 
   private void export(CheckedTable table, @Nullable Long seconds) {
+    CopyJob job = job(Exemption.FAILED_EXPORT, table.view, seconds);
     long sent = all.now();
     ClientResponse response = startExport(table, seconds == null ? "" : ",'ExportTime':" + seconds);
     Period request = all.since(sent);
-    if (accepted(response, seconds)) {
+    if (job.isAccepted(response)) {
       cluster.pending.add(() -> {
         ClientResponse export = awaitTransfer("Export", Calls.member(response, "ExportArn"));
-        if (succeededAt(seconds, export.body().contains("\"COMPLETED\""), export)) {
+        if (job.hasSucceeded(export.body().contains("\"COMPLETED\""), export)) {
           String copy = all.unique("imported");
+          CopyJob load = job(Exemption.FAILED_IMPORT, copy, null);
           ClientResponse imported =
               awaitTransfer(
                   "Import",
                   new ExportedTables(calls)
                       .startImport(copy, ExportedTables.dataPrefix(export), "DYNAMODB_JSON"));
-          if (succeeded(imported.body().contains("\"COMPLETED\""), imported)) {
+          if (load.hasSucceeded(imported.body().contains("\"COMPLETED\""), imported)) {
             Guarantee.EXACT.require(cluster.awaitCreated(copy), "a completed import has no table");
             Map<String, String> items = take(copy);
             check(table, items, time(export, "ExportTime"), seconds, request);
@@ -312,19 +327,23 @@ final class Copies {
     if (seconds == null) {
       return;
     }
+    CopyJob earlier = job(Exemption.FAILED_EXPORT, table.view, seconds);
     ClientResponse base = startExport(table, ",'ExportTime':" + seconds);
-    if (accepted(base, seconds)) {
-      exportChanges(table, base, seconds);
+    if (earlier.isAccepted(base)) {
+      exportChanges(table, earlier, base, seconds);
     }
+    CopyJob current = job(Exemption.FAILED_EXPORT, table.view, null);
     ClientResponse latest = startExport(table, "");
-    if (accepted(latest, null)) {
+    if (current.isAccepted(latest)) {
       all.sleep(2 * Calls.SECOND);
       // The AWS CLI drops the fraction.
-      exportChanges(table, latest, time(latest, "ExportTime") / 1_000_000);
+      exportChanges(table, current, latest, time(latest, "ExportTime") / 1_000_000);
     }
   }
 
-  private void exportChanges(CheckedTable table, ClientResponse base, long seconds) {
+  private void exportChanges(
+      CheckedTable table, CopyJob baseJob, ClientResponse base, long seconds) {
+    CopyJob job = job(Exemption.FAILED_INCREMENTAL_EXPORT, table.view, seconds);
     long sent = all.now();
     ClientResponse changes =
         startExport(
@@ -332,10 +351,10 @@ final class Copies {
             ",'ExportType':'INCREMENTAL_EXPORT','IncrementalExportSpecification':{'ExportFromTime':%d}"
                 .formatted(seconds));
     Period request = all.since(sent);
-    if (accepted(changes, seconds)) {
+    if (job.isAccepted(changes)) {
       cluster.pending.add(() -> {
         Map<String, String> items = new TreeMap<>();
-        if (apply(base, items) && apply(changes, items)) {
+        if (apply(baseJob, base, items) && apply(job, changes, items)) {
           all.note("checking an incremental export");
           check(table, items, time(changes, "ExportToTime"), null, request);
         }
@@ -344,9 +363,9 @@ final class Copies {
   }
 
   /// Waits for an export, and applies its records to the items. Returns false if it has failed.
-  private boolean apply(ClientResponse started, Map<String, String> items) {
+  private boolean apply(CopyJob job, ClientResponse started, Map<String, String> items) {
     ClientResponse export = awaitTransfer("Export", Calls.member(started, "ExportArn"));
-    if (!succeeded(export.body().contains("\"COMPLETED\""), export)) {
+    if (!job.hasSucceeded(export.body().contains("\"COMPLETED\""), export)) {
       return false;
     }
     String prefix =
@@ -392,17 +411,7 @@ final class Copies {
           !status.contains("\"loss\":\"unknown\""), "some partitions are not archived:", status);
     });
     cluster.admin.request("VerifyArchive", "auditsUpTo");
-    all.eventually(() -> {
-      Map<String, AttributeValue> archive = calls.ok("DescribeArchive", "{}").json();
-      Stream.concat(
-              Responses.elements(archive.get("findings")).stream(),
-              Stream.ofNullable(archive.get("problem")))
-          .map(Responses::text)
-          // No other problem follows from the simulated trouble.
-          .filter(problem -> !(cluster.hadClockStep() && problem.contains("clock was set back")))
-          .filter(problem -> !(cluster.hadPowerFailure && problem.startsWith("known gap")))
-          .forEach(problem -> Guarantee.HONEST.require(problem.isEmpty(), cluster.name(), problem));
-    });
+    new ArchiveFindings(cluster).check();
     isHealthy = true;
     for (CheckedTable table : recoverable()) {
       restore(table, pastTime(table));
@@ -466,41 +475,6 @@ final class Copies {
         request,
         "reports a time in",
         reported);
-  }
-
-  /// A time that was offered may be rejected only if the clocks have made it ambiguous.
-  private boolean accepted(ClientResponse response, @Nullable Long seconds) {
-    all.note("asked for " + seconds + " in " + cluster.name() + ": " + response.kind());
-    return response.isOk()
-        || (!((isAmbiguous(seconds) || precedesGap(seconds))
-                && response.error().matches("Invalid\\w+TimeException"))
-            && succeeded(false, response));
-  }
-
-  private boolean precedesGap(@Nullable Long seconds) {
-    return seconds != null && cluster.clock.isJustBeforeError(seconds * 1_000_000);
-  }
-
-  private boolean isAmbiguous(@Nullable Long seconds) {
-    return seconds != null && cluster.clock.isAmbiguous(seconds * 1_000_000);
-  }
-
-  /// The ambiguity may also show only once the job reads the log.
-  private boolean succeededAt(@Nullable Long seconds, boolean isSuccess, ClientResponse evidence) {
-    boolean isAmbiguous =
-        !isSuccess
-            && isAmbiguous(seconds)
-            && (evidence.body() + cluster.definite("DescribeArchive", "{}").body())
-                .contains("clock was set back");
-    return !isAmbiguous && succeeded(isSuccess, evidence);
-  }
-
-  private boolean succeeded(boolean isSuccess, ClientResponse evidence) {
-    if (!isSuccess) {
-      all.note("a copy failed: " + evidence);
-      Guarantee.HONEST.require(!isHealthy, cluster.name(), "is healthy, but:", evidence);
-    }
-    return isSuccess;
   }
 
   /// Returns the items of a table, and deletes it.

@@ -65,7 +65,8 @@ final class DamagedArchive {
             && all.couldArchiveSince(cluster, start - RegionRestore.LAG_MAX)
             && recent.stream().noneMatch(name -> name.contains("/gaps/"));
 
-    String failure = new Copies(cluster).restoreElsewhere(copy.link(), timeline);
+    ClientResponse response = new Copies(cluster).restoreElsewhere(copy.link(), timeline);
+    String failure = response == null ? "" : response.body();
     // A new table may not be old enough for this command.
     require(
         failure.isEmpty() || failure.matches(".*(has no table|did not exist|clock).*"),
@@ -131,8 +132,8 @@ final class DamagedArchive {
     for (String name : response.isOk() ? cluster.tables.keySet() : Set.<String>of()) {
       String problem = awaitTable(drill, name, summary);
       require(problem.isEmpty(), mustRestore, problem);
-      if (problem.isEmpty() && !summary.contains("transactions may be incomplete")) {
-        check(drill, name, new Period(reportedTime(summary), copiedAt));
+      if (problem.isEmpty()) {
+        check(drill, name, new Period(reportedTime(summary, name), copiedAt), summary);
       }
     }
     drill.region.nodes().forEach(ZonedNode::stop);
@@ -155,18 +156,24 @@ final class DamagedArchive {
   }
 
   /// Returns the time up to which the restore claims to have every write.
-  private long reportedTime(String summary) {
+  private long reportedTime(String summary, String table) {
     Matcher time = RegionRestore.AS_OF.matcher(summary);
-    return cluster.hadClockStep() || !time.find()
-        ? 0
-        : cluster.clock.when(Instant.parse(time.group(1)).toEpochMilli() * 1_000, all.now()).from();
+    return time.find()
+        ? cluster.completeBefore(Instant.parse(time.group(1)).toEpochMilli() * 1_000, table)
+        : 0;
   }
 
-  private void check(Cluster drill, String name, Period period) {
+  private void check(Cluster drill, String name, Period period, String summary) {
     @Nullable CheckedTable source = cluster.tableDuring(name, period);
     if (source != null) {
       Guarantee.EXACT.require(drill.awaitCreated(name), name, "is left out without a reason");
-      source.view.checkRestored(drill.items(name), period, drill.clock, all.now());
+      all.count(Exemption.DAMAGED_LEDGER);
+      if (summary.contains("transactions may be incomplete")) {
+        all.exempt(Exemption.DAMAGED_LEDGER, source.view, period);
+        source.view.checkWritten(drill.items(name));
+      } else {
+        source.view.checkRestored(drill.items(name), period, drill.clock, all.now());
+      }
     }
   }
 }

@@ -14,9 +14,11 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
 import dev.evenkeel.simulation.global.World;
+import dev.evenkeel.simulation.seeds.Exempted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +45,7 @@ final class Deployment {
   /// Whether some items and keys have the maximum size, which needs a larger log.
   final boolean hasLargeItems;
 
-  /// Whether the regions start at the previous cluster version.
-  final boolean isUpgraded;
+  final Plan plan;
 
   /// What has happened so far, for the report of a failure.
   final List<String> log = new ArrayList<>();
@@ -65,6 +66,7 @@ final class Deployment {
   private final Map<String, Long> delayedUntil = new TreeMap<>();
 
   final long seed;
+  private final Map<Exemption, Exempted> exempted = new EnumMap<>(Exemption.class);
   private long advancedMicros;
   private int troubles;
   private boolean hasWrongClock;
@@ -78,7 +80,7 @@ final class Deployment {
     // Large items then wait for memory.
     simulator.heapBytes(64L << 20);
     this.random = simulator.stream("all features");
-    this.isUpgraded = plan.isUpgraded();
+    this.plan = plan;
     this.world = new World(simulator);
   }
 
@@ -109,6 +111,21 @@ final class Deployment {
 
   List<Cluster> others(Cluster cluster) {
     return clusters.stream().filter(each -> !each.name().equals(cluster.name())).toList();
+  }
+
+  /// Counts a check that an exemption may weaken.
+  void count(Exemption exemption) {
+    exempted.merge(exemption, new Exempted(exemption.name(), 0, 1), Exempted::plus);
+  }
+
+  /// Records that a check which was counted is weakened.
+  void exempt(Exemption exemption, Object table, Period period) {
+    note("exempt: " + exemption + " for " + table + " in " + period);
+    exempted.merge(exemption, new Exempted(exemption.name(), 1, 0), Exempted::plus);
+  }
+
+  List<Exempted> exempted() {
+    return List.copyOf(exempted.values());
   }
 
   void note(String event) {
@@ -177,6 +194,10 @@ final class Deployment {
 
   boolean couldArchiveSince(Cluster cluster, long time) {
     return delayedUntil.getOrDefault(cluster.name(), Long.MIN_VALUE) < time;
+  }
+
+  boolean hasWrongClock() {
+    return hasWrongClock;
   }
 
   void awaitCalm() {

@@ -77,7 +77,7 @@ final class DirectoryCopies {
     cluster.housekeeping.forget();
     copy.startIn(cluster.region);
 
-    if (all.hasUnreliableClocks) {
+    if (cluster.needsRepair()) {
       // The manual keeps clients away in this case. The repair is rejected until the refill has
       // ended.
       cluster.repairFromPeer();

@@ -42,25 +42,24 @@ final class MistakenRecovery {
     recovery.startSurvivors();
     all.sleepUpTo(5 * SECOND);
     // The blocked nodes cannot archive their last entries, as in a power failure.
-    cluster.hadPowerFailure = true;
+    cluster.notePowerFailure();
     cluster.region.nodes().forEach(ZonedNode::stop);
-    if (all.hasUnreliableClocks) {
+    boolean needsRepair = cluster.needsRepair();
+    if (needsRepair) {
       // The replica is refilled as if it had been put back, which needs a repair in this case.
       all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
       cluster.global().view.lose();
     }
     recovery.undo(original);
-    if (all.hasUnreliableClocks) {
+    if (needsRepair) {
       cluster.repairFromPeer();
       cluster.abandoned.add(cluster.global());
       cluster.everUsed.remove(cluster.global());
       cluster.use(
           Site.TABLE,
           all.global.replica(all.unique("replica") + " in " + cluster.name(), cluster.clock));
-    } else {
-      cluster.global().resume();
     }
-    List.of(Cluster.ORDERS, Cluster.PLAIN).forEach(name -> cluster.table(name).resume());
+    cluster.tables.values().forEach(CheckedTable::resume);
     cluster.admin.awaitHealthy();
     all.checkConvergence();
   }

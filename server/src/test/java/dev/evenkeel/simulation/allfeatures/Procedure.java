@@ -54,6 +54,49 @@ public enum Procedure {
     this.action = action;
   }
 
+  /// Whether the procedure involves the global table, or another region's cluster or archive.
+  boolean needsPeers() {
+    return switch (this) {
+      case RESTORE_REGION,
+          PUT_BACK,
+          FAIL_OVER,
+          REMOVE_REPLICA,
+          LOSE_REGION,
+          LOSE_REGION_DURING_FILL,
+          PAIR_AND_REPAIR,
+          CHANGE_INDEX,
+          ROTATE_SECRET,
+          RECOVER,
+          UNDO_RECOVERY,
+          RESTORE_ELSEWHERE,
+          MISTYPE_ARCHIVE,
+          RESTORE_DAMAGED ->
+          true;
+      default -> false;
+    };
+  }
+
+  /// Whether the procedure stops nodes or takes the archive away, so that running jobs can fail.
+  boolean interruptsJobs() {
+    return switch (this) {
+      case FAIL_OVER,
+          CLONE,
+          PUT_BACK,
+          RECOVER,
+          UNDO_RECOVERY,
+          ROLL_OUT,
+          ROLLING_RESTART,
+          COMPETING_RESTARTS,
+          BE_ABSENT,
+          REPLACE_NODE,
+          MISTYPE_ARCHIVE,
+          MOVE_ARCHIVE,
+          FREE_DISK_SPACE ->
+          true;
+      default -> false;
+    };
+  }
+
   void run(Cluster cluster) {
     action.accept(cluster);
   }

@@ -55,7 +55,7 @@ final class QuorumLoss {
     recovery.startSurvivors();
     recovery.bringBack(lost.subList(all.random.nextInt(2), 2));
     recovery.replaceLost();
-    if (all.hasUnreliableClocks) {
+    if (cluster.needsRepair()) {
       // As after putting a region back, the manual keeps clients away and repairs the replica.
       cluster.repairFromPeer();
     }
@@ -75,10 +75,7 @@ final class QuorumLoss {
     for (List<String> row : plan.rows()) {
       if (row.getFirst().equals(name) && !row.getLast().equals("nothing")) {
         long micros = micros(row.getLast().substring(AFTER.length()));
-        complete =
-            cluster.hadClockStep()
-                ? 0
-                : Math.min(complete, cluster.clock.when(micros, all.now()).from());
+        complete = Math.min(complete, cluster.completeBefore(micros, name));
       }
     }
     ReplicaView before = cluster.table(name).view;

@@ -34,7 +34,9 @@ final class ReplicaChanges {
   /// Stops the region for a while. The clients of the others continue.
   void failOver() {
     // The archive may get a gap if all replicas crash during an election.
-    cluster.hadPowerFailure |= hasElection();
+    if (hasElection()) {
+      cluster.notePowerFailure();
+    }
     cluster.region.nodes().forEach(ZonedNode::stop);
     all.sleepUpTo(10 * SECOND);
     cluster.calls.startRegion();
@@ -212,7 +214,8 @@ final class ReplicaChanges {
   /// Rotates the keys of a pairing, and repairs a table that needs no repair.
   void pairAndRepair() {
     cluster.site.pairWith(peer.site);
-    cluster.site.verify();
+    String verified = cluster.site.verify().body();
+    Guarantee.CONVERGENT.require(verified.contains("\"findings\":[]"), verified);
     cluster.definite("RepairReplicas", "{'TableName':'global','From':'%s'}".formatted(peer.name()));
   }
 }

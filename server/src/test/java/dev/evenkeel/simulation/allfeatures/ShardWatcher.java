@@ -127,11 +127,7 @@ final class ShardWatcher extends Client {
             number);
         Guarantee.DERIVED.require(
             number.compareTo(previous) > 0, "the record", number, "of", id, "follows", previous);
-        // Shards from before an upgrade keep their numbers, which have 30 digits.
-        Guarantee.DERIVED.require(
-            seen.add(number) || (all.isUpgraded && number.toString().length() == 30),
-            "two records have the number",
-            number);
+        Guarantee.DERIVED.require(seen.add(number), "two records have the number", number);
         previous = number;
       }
     });

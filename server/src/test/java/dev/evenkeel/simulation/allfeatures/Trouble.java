@@ -62,6 +62,10 @@ public enum Trouble {
 
   private static final long HOUR_MICROS = 3_600_000_000L;
 
+  boolean needsPeers() {
+    return this == CUT_LINK || this == LOSSY_LINKS;
+  }
+
   boolean delaysArchive() {
     return switch (this) {
       case CLOCKS_AHEAD, CLOCKS_BEHIND, A_DAY_PASSES, SPLIT, CUT_LINK, LOSSY_LINKS -> false;
@@ -88,7 +92,7 @@ public enum Trouble {
       case NODE_CRASH -> once(() -> crash(node, random));
       case POWER_FAILURE ->
           once(() -> {
-            cluster.hadPowerFailure = true;
+            cluster.notePowerFailure();
             cluster.region.nodes().forEach(each -> crash(each, random));
           });
       case PAUSE -> once(() -> pause(node, random));

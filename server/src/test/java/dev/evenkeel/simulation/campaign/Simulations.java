@@ -107,7 +107,7 @@ public final class Simulations {
   private static Outcome features(long seed) {
     AllFeaturesScenario.Result result =
         AllFeaturesScenario.run(Plan.of(seed), SmallLimits.draw(seed));
-    return new Outcome(result.traceHash(), result.events());
+    return new Outcome(result.traceHash(), result.events(), result.exempted());
   }
 
   /// @param otherwise the faults if the command names none, or an empty string to draw them

@@ -56,6 +56,17 @@ class SeedRunnerTest {
   }
 
   @Test
+  void aSearchFailsIfMostChecksOfAKindAreExempt() {
+    SeedSchedule schedule = covering(scenario("a", 1, Goal.NONE));
+    Outcome outcome = new Outcome(1, Set.of(), List.of(new Exempted("FAILED_EXPORT", 20, 30)));
+    schedule.onPassed(new Seed("a", 1), outcome, 1);
+    assertThat(schedule.hasPassed()).isTrue();
+    schedule.onPassed(new Seed("a", 2), outcome, 1);
+    assertThat(schedule.hasPassed()).isFalse();
+    assertThat(schedule.report()).containsPattern("FAILED_EXPORT +40 of +60 .*too many");
+  }
+
+  @Test
   void seedsAreChosenByTheirPlans() {
     Goal goal = new Goal(() -> Set.of("1", "2", "3"), 100, seed -> Set.of("" + seed % 1_000));
     SeedSchedule schedule = covering(scenario("a", 1, goal));

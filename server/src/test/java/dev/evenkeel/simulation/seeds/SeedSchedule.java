@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
@@ -23,7 +24,7 @@ final class SeedSchedule {
   /// A scenario with this many failures gets no more seeds.
   private static final int FAILURES_MAX = 5;
 
-  /// A scenario with plans runs the best of this many seeds.
+  /// To reach its goal, a scenario with plans runs the best of this many seeds.
   private static final int CANDIDATES = 20_000;
 
   private static final long SEED_BOUND = 1L << 40;
@@ -34,6 +35,7 @@ final class SeedSchedule {
   /// The trace of each seed that is waiting for its second run.
   private final Map<Seed, Long> traces = new HashMap<>();
 
+  private final Map<String, Exempted> exempted = new TreeMap<>();
   private final boolean requiresCoverage;
 
   private static final class Progress {
@@ -70,7 +72,7 @@ final class SeedSchedule {
     }
 
     /// Draws the seed that plans the most missing events.
-    long draw() {
+    long drawForCoverage() {
       long best = random.nextLong(SEED_BOUND);
       if (missing.isEmpty() || simulation.goal().planned().apply(best).isEmpty()) {
         return best;
@@ -110,7 +112,9 @@ final class SeedSchedule {
         .filter(each -> each.failed < FAILURES_MAX)
         .filter(each -> !isPastDeadline || (requiresCoverage && each.needsMoreSeeds()))
         .min(Comparator.comparingDouble(Progress::shareUsed))
-        .map(each -> each.start(each.draw()));
+        .map(each ->
+            each.start(
+                requiresCoverage ? each.drawForCoverage() : each.random.nextLong(SEED_BOUND)));
   }
 
   /// Whether an earlier run of the seed had another trace.
@@ -122,6 +126,7 @@ final class SeedSchedule {
     Progress progress = progress(seed);
     progress.nanos += nanos;
     progress.missing.removeAll(outcome.events());
+    outcome.exempted().forEach(each -> exempted.merge(each.name(), each, Exempted::plus));
     if (traces.remove(seed) == null
         && progress.passed++ % TWICE_ONE_IN == 0
         && outcome.trace() != Simulation.Outcome.NO_TRACE) {
@@ -136,8 +141,9 @@ final class SeedSchedule {
   }
 
   boolean hasPassed() {
-    return scenarios.values().stream()
-        .allMatch(each -> each.failed == 0 && (!requiresCoverage || each.missing.isEmpty()));
+    return exempted.values().stream().noneMatch(Exempted::isExcessive)
+        && scenarios.values().stream()
+            .allMatch(each -> each.failed == 0 && (!requiresCoverage || each.missing.isEmpty()));
   }
 
   String report() {
@@ -154,6 +160,15 @@ final class SeedSchedule {
                   each.missing.isEmpty() || each.missing.size() > 10
                       ? each.missing.size()
                       : String.join(", ", each.missing)));
+    }
+    for (Exempted each : exempted.values()) {
+      text.append(
+          "%-32s %5d of %6d checks exempt%s%n"
+              .formatted(
+                  each.name(),
+                  each.exempt(),
+                  each.checks(),
+                  each.isExcessive() ? ", which is too many" : ""));
     }
     return text.toString();
   }

@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation.seeds;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -12,8 +13,12 @@ import java.util.function.Supplier;
 public record Simulation(String name, int weight, LongFunction<Outcome> run, Goal goal) {
 
   /// @param trace a hash that every run of the seed must repeat
-  public record Outcome(long trace, Set<String> events) {
+  public record Outcome(long trace, Set<String> events, List<Exempted> exempted) {
     public static final long NO_TRACE = 0;
+
+    public Outcome(long trace, Set<String> events) {
+      this(trace, events, List.of());
+    }
   }
 
   /// What a run with `COVER=1` must reach for its result to be meaningful.

@@ -14,12 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// A process that reads one seed per line, and responds with its trace and events. If a seed fails,
-/// the process prints the reason to standard error and exits.
+/// A process that reads one seed per line, and responds with its outcome. If a seed fails, the
+/// process prints the reason to standard error and exits.
 ///
 /// Threads would not do: two simulations that contend for a monitor of the JDK are no longer
 /// deterministic.
@@ -57,10 +58,16 @@ final class Worker implements AutoCloseable {
     }
     timeout.cancel(false);
     return Optional.ofNullable(line)
-        .map(response -> List.of(response.strip().split(" ", -1)))
-        .map(words ->
+        .map(response -> response.substring(PASSED.length()).split("\t", -1))
+        .map(fields ->
             new Simulation.Outcome(
-                Long.parseLong(words.get(1)), Set.copyOf(words.subList(2, words.size()))));
+                Long.parseLong(fields[0]),
+                words(fields[1]).collect(Collectors.toSet()),
+                words(fields[2]).map(Exempted::parse).toList()));
+  }
+
+  private static Stream<String> words(String field) {
+    return Stream.of(field.split(" ", -1)).filter(word -> !word.isEmpty());
   }
 
   @Override
@@ -76,7 +83,15 @@ final class Worker implements AutoCloseable {
     for (String line = requests.readLine(); line != null; line = requests.readLine()) {
       Seed seed = Seed.parse(line);
       Simulation.Outcome outcome = Simulations.named(seed.scenario()).run().apply(seed.value());
-      responses.println(PASSED + outcome.trace() + " " + String.join(" ", outcome.events()));
+      responses.println(
+          PASSED
+              + outcome.trace()
+              + "\t"
+              + String.join(" ", outcome.events())
+              + "\t"
+              + outcome.exempted().stream()
+                  .map(Exempted::toString)
+                  .collect(Collectors.joining(" ")));
     }
   }
 }
