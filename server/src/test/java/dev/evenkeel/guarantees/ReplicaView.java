@@ -74,8 +74,12 @@ public final class ReplicaView {
   }
 
   /// Records that a copy from the period is put back, with the transactions that had not ended.
-  public void allowRepeatedTransactions(Period copied) {
-    openTransactions(copied).forEach(each -> each.mayRepeat = true);
+  ///
+  /// @return whether there were any
+  public boolean allowRepeatedTransactions(Period copied) {
+    List<Write> open = openTransactions(copied).toList();
+    open.forEach(each -> each.mayRepeat = true);
+    return !open.isEmpty();
   }
 
   private Stream<Write> openTransactions(Period period) {

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.allfeatures;
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.guarantees.Dataset;
@@ -186,6 +187,12 @@ public final class AllFeaturesScenario {
     if (hasPeers()) {
       String replicas = any.site.verify().body();
       Guarantee.CONVERGENT.require(replicas.contains("\"findings\":[]"), replicas);
+    }
+    for (Cluster cluster : all.clusters) {
+      all.eventually(() -> {
+        String problem = new NothingLeftOver(cluster.region).problem();
+        Guarantee.JOBS_END.require(problem.isEmpty(), cluster.name(), problem);
+      });
     }
   }
 

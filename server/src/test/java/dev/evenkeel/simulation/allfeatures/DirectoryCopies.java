@@ -70,7 +70,10 @@ final class DirectoryCopies {
     cluster.tables.values().forEach(CheckedTable::pause);
     all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
     cluster.global().view.lose();
-    cluster.global().view.allowRepeatedTransactions(copied);
+    all.count(Exemption.FAULT_REPEATED_TRANSACTION);
+    if (cluster.global().view.allowRepeatedTransactions(copied)) {
+      all.exempt(Exemption.FAULT_REPEATED_TRANSACTION, cluster.global().view, copied);
+    }
     all.note("putting back " + copied);
     cluster.triggers.expectCopy();
     cluster.destinations.expectCopy();

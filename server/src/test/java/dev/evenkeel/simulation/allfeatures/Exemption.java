@@ -24,6 +24,9 @@ enum Exemption {
   /// A power failure during an election can leave a gap in the archive.
   FAULT_ELECTION_GAP,
 
+  /// A transaction that was in progress in a copy can replace later writes once that is put back.
+  FAULT_REPEATED_TRANSACTION,
+
   /// After a wrong clock, a global replica that was put back or recovered needs a repair.
   FAULT_REPAIR_AFTER_WRONG_CLOCK
 }

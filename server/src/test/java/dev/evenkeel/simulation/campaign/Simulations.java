@@ -53,7 +53,7 @@ public final class Simulations {
               "features",
               33,
               Simulations::features,
-              new Goal(Coverage::allFeaturesEvents, 150, seed -> Plan.of(seed).pairs())));
+              new Goal(Coverage::allFeaturesEvents, 200, seed -> Plan.of(seed).pairs())));
 
   private Simulations() {}
 
