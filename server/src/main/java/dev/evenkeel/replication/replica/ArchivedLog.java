@@ -54,7 +54,7 @@ public final class ArchivedLog {
 
   /// Whether some applied entries are not archived yet. Thread-safe.
   public boolean isBehind() {
-    return upTo < replica.state().appliedSlot();
+    return released() < replica.state().appliedSlot();
   }
 
   /// A new member's log starts after some slot. If all members moved before that slot was archived,
@@ -73,9 +73,11 @@ public final class ArchivedLog {
     return awaited > upTo;
   }
 
-  /// Returns the slot up to which the archive no longer needs the log.
+  /// Returns the slot up to which the archive no longer needs the log. A replica that does not
+  /// serve cannot be archived, so it keeps nothing. It keeps its log from the moment that it
+  /// serves, because the other replicas may be copied before the archiver's next pass.
   public long released() {
-    return upTo;
+    return replica.state().isServing() ? upTo : Long.MAX_VALUE;
   }
 
   /// The result of reading chosen entries.

@@ -388,12 +388,14 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
   private SortedMap<Long, StorageReplica> archivingReplicas() {
     SortedMap<Long, StorageReplica> archivingReplicas = new TreeMap<>();
     for (StorageReplica replica : context.localNodes().replicas()) {
-      if (requirements.containsKey(replica.partition().table()) && replica.state().isServing()) {
-        replica.progress().archived().retain();
+      if (!requirements.containsKey(replica.partition().table())) {
+        replica.progress().archived().release(Long.MAX_VALUE);
+        continue;
+      }
+      replica.progress().archived().retain();
+      if (replica.state().isServing()) {
         archivingReplicas.merge(
             replica.group(), replica, (one, other) -> ArchiveSession.leads(other) ? other : one);
-      } else {
-        replica.progress().archived().release(Long.MAX_VALUE);
       }
     }
     return archivingReplicas;

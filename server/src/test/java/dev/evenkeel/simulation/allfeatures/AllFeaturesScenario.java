@@ -3,7 +3,6 @@ package dev.evenkeel.simulation.allfeatures;
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
-import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.guarantees.Dataset;
@@ -11,6 +10,7 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import dev.evenkeel.simulation.seeds.Exempted;
 import java.util.List;
 import java.util.Set;

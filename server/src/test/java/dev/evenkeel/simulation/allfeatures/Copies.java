@@ -147,7 +147,8 @@ final class Copies {
   /// written.
   void restoreElsewhere() {
     // The restore stays behind the end of the archive, where a new table does not exist yet.
-    long newest = cluster.tables.values().stream().mapToLong(table -> table.since).max().orElseThrow();
+    long newest =
+        cluster.tables.values().stream().mapToLong(table -> table.since).max().orElseThrow();
     all.sleep(1_000 * Math.max(0, newest + RegionRestore.LAG_MAX - all.now()));
     CopyJob job = job(Exemption.FAILED_RESTORE_ELSEWHERE, "a table of " + cluster.name(), null);
     ClientResponse failure =

@@ -80,6 +80,14 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "ArchiveOutageTest.movesLeaveNoGapWhileAReplicaHoldsTheLog",
                 "the archive is missing the log"),
+        mutant("a copied replica releases its log until the next pass")
+            .patch(
+                "service/archive/LogArchiver.java",
+                "if (!requirements.containsKey(replica.partition().table())) {",
+                "if (!requirements.containsKey(replica.partition().table()) || !replica.state().isServing()) {")
+            .caughtBy(
+                "MovedReplicasTest.aCopiedReplicaKeepsItsLogFromTheMomentThatItServes",
+                "the released slot"),
         mutant("a move does not wait for the archive")
             .patch(
                 "replication/replica/ArchivedLog.java",

@@ -8,11 +8,13 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.fault.DamagedStores;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -76,6 +78,33 @@ class MovedReplicasTest {
 
     assertThat(region.verify()).contains("\"findings\":[]");
     assertThat(region.restore(time)).isEqualTo(expected);
+  }
+
+  /// In a rolling restart, every replica can be copied between two passes of the archiver.
+  @Test
+  void aCopiedReplicaKeepsItsLogFromTheMomentThatItServes() {
+    ZonedNode node =
+        Stream.of("a", "b")
+            .map(zone -> nodeOf(zone, true))
+            .filter(each -> each != calls.region.leader(group))
+            .findFirst()
+            .orElseThrow();
+    StorageReplica replica =
+        Objects.requireNonNull(Objects.requireNonNull(node.storage()).replica(group));
+    region.archive.isFull = false;
+    node.machine().fork("discard", () -> DamagedStores.discard(replica));
+    calls.await("the copy begins", () -> !replica.state().isServing());
+    // The copy cannot be stored until a backup has caused a pass.
+    node.machine().store().full(true);
+    calls.ok("CreateBackup", "{'TableName':'tab','BackupName':'pass'}");
+    calls.sleep(2 * SECOND);
+    node.machine().store().full(false);
+
+    calls.await("the copy ends", () -> replica.state().isServing());
+
+    assertThat(replica.progress().archived().released())
+        .as("the released slot")
+        .isLessThan(replica.state().appliedSlot());
   }
 
   /// Moves the group's replica to the other node of its zone, and returns that node.

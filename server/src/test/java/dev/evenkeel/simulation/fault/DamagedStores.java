@@ -63,7 +63,8 @@ public final class DamagedStores implements RegionFault {
     node.resume(false);
   }
 
-  private static void discard(StorageReplica replica) {
+  /// Discards a replica as scrub would. Blocks.
+  public static void discard(StorageReplica replica) {
     long slot = replica.state().appliedSlot();
     if (replica.scrub().beginCheck(slot)) {
       replica.scrub().discard(slot);

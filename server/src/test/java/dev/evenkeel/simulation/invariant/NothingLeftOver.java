@@ -19,16 +19,23 @@ public record NothingLeftOver(ZonedRegion region) {
         .flatMap(node -> node.replicas().stream())
         .filter(StorageReplica::serves)
         .forEach(leader -> led.put(leader.group(), leader.configuration()));
-    for (var node : region.nodes().stream().flatMap(each -> Stream.ofNullable(each.storage())).toList()) {
+    for (var node :
+        region.nodes().stream().flatMap(each -> Stream.ofNullable(each.storage())).toList()) {
       // A split parent has no leader, and stays for as long as its stream has records.
-      List<StorageReplica> current = node.replicas().stream().filter(each -> !each.state().isSplit()).toList();
+      List<StorageReplica> current =
+          node.replicas().stream().filter(each -> !each.state().isSplit()).toList();
       for (StorageReplica replica : current) {
         Configuration members = led.get(replica.group());
         if (members == null) {
           return "group " + replica.group() + " has no leader";
         }
         if (!members.hasOnlyStorageReplicas() || !members.contains(node.self())) {
-          return "group " + replica.group() + " has a replica on " + node.self() + ", and the members " + members;
+          return "group "
+              + replica.group()
+              + " has a replica on "
+              + node.self()
+              + ", and the members "
+              + members;
         }
       }
     }
