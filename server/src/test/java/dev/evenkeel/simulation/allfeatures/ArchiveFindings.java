@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Checks that the simulated trouble explains each problem that an audit of the archive reports.
 record ArchiveFindings(Cluster cluster) {
-  private static final Pattern TIMES = Pattern.compile("times from (\\S+) to (\\S+) ");
+  private static final Pattern TIMES = Pattern.compile("times from (\\d\\S+Z) to (\\d\\S+Z) ");
   private static final String DELETED = "known gap in the deleted ";
 
   void check() {
