@@ -1,5 +1,6 @@
 package dev.evenkeel.guarantees;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -136,13 +137,14 @@ public final class RegionClock {
     return times.getCount() == 0 ? 0 : times.getMax() - times.getMin() + 2 * TOLERANCE;
   }
 
+  /// Converts a time that a response gives in ISO 8601.
+  public static long micros(String time) {
+    return Instant.parse(time).toEpochMilli() * 1_000;
+  }
+
   /// Whether the clocks have ever been set back over a time.
   public boolean isAmbiguous(long shown) {
-    return steps()
-        .anyMatch(step ->
-            shownAt(step) < shownAt(step - 1)
-                && shownAt(step) - TOLERANCE <= shown
-                && shown <= shownAt(step - 1) + TOLERANCE);
+    return !stepsBackOver(shown, shown).isEmpty();
   }
 
   /// Returns the moments at which the clocks were set back over any time in a range.

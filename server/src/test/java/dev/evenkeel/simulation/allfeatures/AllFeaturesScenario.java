@@ -185,8 +185,7 @@ public final class AllFeaturesScenario {
       any.admin.scrub();
     }
     if (hasPeers()) {
-      String replicas = any.site.verify().body();
-      Guarantee.CONVERGENT.require(replicas.contains("\"findings\":[]"), replicas);
+      any.verifyReplicas();
     }
     for (Cluster cluster : all.clusters) {
       all.eventually(() -> {

@@ -3,8 +3,8 @@ package dev.evenkeel.simulation.allfeatures;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.tools.client.Responses;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +54,8 @@ record ArchiveFindings(Cluster cluster) {
     if (!times.find()) {
       return List.of();
     }
-    long from = micros(times.group(1));
-    long to = micros(times.group(2));
+    long from = RegionClock.micros(times.group(1));
+    long to = RegionClock.micros(times.group(2));
     if (isClockGap(problem)) {
       return cluster.clock.stepsBackOver(from, to);
     }
@@ -73,9 +73,5 @@ record ArchiveFindings(Cluster cluster) {
                 && table.since <= time
                 && table.until != Long.MAX_VALUE
                 && time <= table.until + RegionRestore.LAG_MAX);
-  }
-
-  private static long micros(String time) {
-    return Instant.parse(time).toEpochMilli() * 1_000;
   }
 }

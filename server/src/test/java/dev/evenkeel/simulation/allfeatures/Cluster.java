@@ -393,6 +393,12 @@ final class Cluster {
     }
   }
 
+  /// Checks that a comparison of the global table's replicas finds nothing.
+  void verifyReplicas() {
+    String replicas = site.verify().body();
+    Guarantee.CONVERGENT.require(replicas.contains("\"findings\":[]"), replicas);
+  }
+
   void finishJobs() {
     while (!pending.isEmpty()) {
       pending.removeFirst().run();

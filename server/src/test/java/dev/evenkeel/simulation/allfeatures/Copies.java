@@ -18,7 +18,6 @@ import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,8 +176,7 @@ final class Copies {
     if (target.awaitCreated(copy) && response.isOk()) {
       Period period =
           cluster.clock.whenTrailing(
-              Instant.parse(response.body().replaceAll(".*as of (\\S+Z).*", "$1")).toEpochMilli()
-                  * 1_000,
+              RegionClock.micros(response.body().replaceAll(".*as of (\\S+Z).*", "$1")),
               SOURCE_LAG,
               all.now());
       Map<String, String> items = new Copies(target).take(copy);

@@ -2,12 +2,12 @@ package dev.evenkeel.simulation.allfeatures;
 
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -158,9 +158,7 @@ final class DamagedArchive {
   /// Returns the time up to which the restore claims to have every write.
   private long reportedTime(String summary, String table) {
     Matcher time = RegionRestore.AS_OF.matcher(summary);
-    return time.find()
-        ? cluster.completeBefore(Instant.parse(time.group(1)).toEpochMilli() * 1_000, table)
-        : 0;
+    return time.find() ? cluster.completeBefore(RegionClock.micros(time.group(1)), table) : 0;
   }
 
   private void check(Cluster drill, String name, Period period, String summary) {

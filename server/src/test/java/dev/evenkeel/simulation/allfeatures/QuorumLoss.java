@@ -4,11 +4,11 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 
 import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.global.Site;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,7 +74,7 @@ final class QuorumLoss {
     long complete = stopped;
     for (List<String> row : plan.rows()) {
       if (row.getFirst().equals(name) && !row.getLast().equals("nothing")) {
-        long micros = micros(row.getLast().substring(AFTER.length()));
+        long micros = RegionClock.micros(row.getLast().substring(AFTER.length()));
         complete = Math.min(complete, cluster.completeBefore(micros, name));
       }
     }
@@ -84,12 +84,9 @@ final class QuorumLoss {
         .matcher(String.join("\n", plan.notes()))
         .results()
         .forEach(each ->
-            before.allowPartialTransaction(cluster.clock.when(micros(each.group(1)), all.now())));
+            before.allowPartialTransaction(
+                cluster.clock.when(RegionClock.micros(each.group(1)), all.now())));
     before.checkRestored(items, new Period(complete, stopped), cluster.clock, all.now());
     cluster.use(name, before.fork(items, cluster.clock));
-  }
-
-  private static long micros(String time) {
-    return Instant.parse(time).toEpochMilli() * 1_000;
   }
 }

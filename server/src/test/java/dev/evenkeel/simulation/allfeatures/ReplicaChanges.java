@@ -3,12 +3,12 @@ package dev.evenkeel.simulation.allfeatures;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
 import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
-import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -137,7 +137,7 @@ final class ReplicaChanges {
           .view
           .claimsReceived(
               sender.global().view,
-              Instant.parse(shown.group(1)).toEpochMilli() * 1_000,
+              RegionClock.micros(shown.group(1)),
               receiver.deployment.since(start));
     }
   }
@@ -214,8 +214,7 @@ final class ReplicaChanges {
   /// Rotates the keys of a pairing, and repairs a table that needs no repair.
   void pairAndRepair() {
     cluster.site.pairWith(peer.site);
-    String verified = cluster.site.verify().body();
-    Guarantee.CONVERGENT.require(verified.contains("\"findings\":[]"), verified);
+    cluster.verifyReplicas();
     cluster.definite("RepairReplicas", "{'TableName':'global','From':'%s'}".formatted(peer.name()));
   }
 }

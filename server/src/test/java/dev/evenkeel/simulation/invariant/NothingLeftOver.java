@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.invariant;
 
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
 import java.util.Map;
@@ -13,14 +14,14 @@ import java.util.stream.Stream;
 public record NothingLeftOver(ZonedRegion region) {
   /// Describes what is left over, or returns an empty string.
   public String problem() {
+    List<StorageNode> running =
+        region.nodes().stream().flatMap(node -> Stream.ofNullable(node.storage())).toList();
     Map<Long, Configuration> led = new TreeMap<>();
-    region.nodes().stream()
-        .flatMap(node -> Stream.ofNullable(node.storage()))
+    running.stream()
         .flatMap(node -> node.replicas().stream())
         .filter(StorageReplica::serves)
         .forEach(leader -> led.put(leader.group(), leader.configuration()));
-    for (var node :
-        region.nodes().stream().flatMap(each -> Stream.ofNullable(each.storage())).toList()) {
+    for (StorageNode node : running) {
       // A split parent has no leader, and stays for as long as its stream has records.
       List<StorageReplica> current =
           node.replicas().stream().filter(each -> !each.state().isSplit()).toList();
