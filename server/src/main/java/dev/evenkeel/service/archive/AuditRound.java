@@ -254,6 +254,7 @@ final class AuditRound {
           .filter(
               gap -> gap.to() != Gap.OPEN && gap.from() >= since && gap.contains(gap.from() + 1))
           // A wrong clock can place the start of archiving in the period. No log is lost then.
+          .filter(gap -> gap.slot() > 0 || coverage.hasParent(promise.table, group))
           .filter(gap -> gap.slot() > 0 || clockGaps.stream().noneMatch(gap::isWithin))
           .filter(gap -> promise.table.table() != context.ledger().table() || concernsATable(gap))
           .forEach(gap -> list("known gap in " + promise.name + ": " + gap.describe()));

@@ -80,6 +80,15 @@ public final class Coverage {
     return gaps(group).stream().anyMatch(gap -> gap.slot() == 0);
   }
 
+  /// Whether the group was split from one that this timeline has archived. Otherwise its first
+  /// snapshot is where the timeline begins, whatever the time of the split suggests.
+  boolean hasParent(Partitioning table, long group) {
+    @Nullable Split origin = table.origin(group);
+    return origin != null
+        && lastSlot(origin.parent()) > 0
+        && gaps(origin.parent()).stream().noneMatch(gap -> gap.slot() == 0 && gap.to() == Gap.OPEN);
+  }
+
   RegionArchive archive() {
     return archive;
   }

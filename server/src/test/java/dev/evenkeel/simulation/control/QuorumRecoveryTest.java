@@ -8,12 +8,15 @@ import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.engine.paxos.Value;
 import dev.evenkeel.node.DatabaseBuilder;
+import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.simulation.Canaries;
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.ZonedNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,32 @@ public class QuorumRecoveryTest {
     run.calls.sleep(SECOND);
     assertThat(run.recover(false, 1).notes().toString()).doesNotContain("left out");
     run.checkNothingIsLost();
+  }
+
+  /// The new timeline then seems to include the times before the recovery, which it never had.
+  @Test
+  void recoveryUnderAClockThatIsBehindLeavesNoGap() {
+    LostQuorum run = new LostQuorum(1, 3);
+    run.split("left");
+    run.write(10);
+    run.calls.sleep(5 * SECOND);
+    run.calls.region.nodes().forEach(ZonedNode::stop);
+    run.calls.region.clockError(-7_200_000_000L);
+    Duration day = Duration.ofDays(1);
+    Duration second = Duration.ofSeconds(1);
+    run.calls.region.archiveOptions(
+        new ArchiveOptions(
+            true,
+            new ArchiveOptions.Timing(second, day, second, day, day, day, day),
+            1 << 20,
+            1 << 20));
+    run.recover(true, 1);
+    run.calls.sleep(SECOND);
+    run.calls.region.clockError(0);
+    run.calls.sleep(10 * SECOND);
+
+    new Administration(run.calls, new Random(1)).request("VerifyArchive", "auditsUpTo");
+    assertThat(run.calls.ok("DescribeArchive", "{}").body()).doesNotContain("missing the log");
   }
 
   @Test
