@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.JsonRecords;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
@@ -53,6 +54,15 @@ public record ClientResponse(Kind kind, String error, String body) {
   public Map<String, AttributeValue> json() {
     try {
       return Responses.members(JsonText.parse(body));
+    } catch (SyntaxException e) {
+      throw new AssertionError(body, e);
+    }
+  }
+
+  /// Returns the body as a record of [dev.evenkeel.data.admin].
+  public <T> T as(Class<T> type) {
+    try {
+      return JsonRecords.read(type, body);
     } catch (SyntaxException e) {
       throw new AssertionError(body, e);
     }

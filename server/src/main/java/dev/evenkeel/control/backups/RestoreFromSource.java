@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
+import dev.evenkeel.data.admin.RestoreReport;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.InternalTable;
@@ -115,25 +116,33 @@ public record RestoreFromSource(
         SystemTableSnapshot newest =
             plainId(timeline).equals(own) ? new SystemTableSnapshot(system.all()) : source.newest();
         List<String> names = List.copyOf(tables.keySet());
-        String message =
-            names.isEmpty()
-                ? describe(source, newest) + "\nlisted " + recency(source)
-                : begin(
-                    request.has(BACKUP)
-                        ? fromBackups(source, newest, timeline.id(), names, request.need(BACKUP))
-                        : fromLogs(source, newest, timeline.id(), names, request.get(AT)),
-                    tables,
-                    request.get(DRY, false));
-        String warnings =
-            source.skippedSnapshots().stream()
-                .map(each -> "\n" + each)
-                .collect(Collectors.joining());
-        return Response.ok(JsonOut.start().string("message", message + warnings));
+        if (names.isEmpty()) {
+          return Response.ok(
+              message(describe(source, newest) + "\nlisted " + recency(source), source));
+        }
+        List<Restore> restores =
+            request.has(BACKUP)
+                ? fromBackups(source, newest, timeline.id(), names, request.need(BACKUP))
+                : fromLogs(source, newest, timeline.id(), names, request.get(AT));
+        @Nullable Long seconds = request.has(BACKUP) ? null : restores.getFirst().millis / 1_000;
+        RestoreReport report =
+            new RestoreReport(seconds, List.copyOf(tables.values()), Map.of(), false, false, null);
+        return Response.ok(
+            message(begin(restores, tables, request.get(DRY, false)), source).members(report));
       }
     } catch (IOException e) {
       throw ApiException.validation(
           "Cannot restore from " + request.need(SOURCE) + ": " + Bugs.describe(e));
     }
+  }
+
+  private static JsonOut message(String text, ForeignRegion source) {
+    return JsonOut.start()
+        .string(
+            "message",
+            source.skippedSnapshots().stream()
+                .map(each -> "\n" + each)
+                .collect(Collectors.joining("", text, "")));
   }
 
   private void checkTarget(String name) {

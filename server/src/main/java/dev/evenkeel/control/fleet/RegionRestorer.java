@@ -11,6 +11,7 @@ import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.cluster.catalogue.TriggerStore;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
+import dev.evenkeel.data.admin.RestoreReport;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
@@ -40,6 +41,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -99,7 +101,7 @@ public final class RegionRestorer {
   /// @param atMillis the time to restore to, in ms since the epoch; null for the latest possible
   ///   time
   /// @param masterKey the content of a lost node's `master.key`, or empty
-  /// @return a human-readable summary of what is, or would be, restored
+  /// @return what is, or would be, restored
   Fleet.Plan restore(String region, @Nullable Long atMillis, byte[] masterKey, boolean isDryRun)
       throws IOException {
     ArchivedRegions.Found source = source(region);
@@ -131,7 +133,7 @@ public final class RegionRestorer {
     ScalingStore scalings = new ScalingStore(system);
     List<Trigger> sourceTriggers = new TriggerStore(system).all();
     List<String> names = new ArrayList<>();
-    List<String> skipped = new ArrayList<>();
+    Map<String, String> skipped = new LinkedHashMap<>();
     List<String> problems = new ArrayList<>(warnings);
     for (Table table : system.tables()) {
       Backup.@Nullable Moment moment = state.moments().get(table.id());
@@ -142,7 +144,7 @@ public final class RegionRestorer {
       if (reason == null) {
         names.add(table.name());
       } else {
-        skipped.add(table.name() + " (" + reason + ")");
+        skipped.put(table.name(), reason);
         if (resources.isMissing(table)) {
           problems.add("table " + table.name() + " is not restored: " + reason);
         }
@@ -156,13 +158,31 @@ public final class RegionRestorer {
             + " as of "
             + state.description()
             + (names.isEmpty() ? "" : ": " + String.join(", ", names))
-            + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
+            + describe(skipped)
             + resources.summary()
             + keySummary
             + settings(newest)
             + renaming(system.tables().getFirst())
             + warnings.stream().map(each -> "; " + each).collect(Collectors.joining());
-    return new Fleet.Plan(0, summary, problems);
+    @Nullable Long micros = state.micros();
+    return new Fleet.Plan(
+        0,
+        summary,
+        new RestoreReport(
+            micros == null ? null : TimeUnit.MICROSECONDS.toSeconds(micros),
+            names,
+            skipped,
+            state.isTimeDoubtful(),
+            !state.isCutProven(),
+            problems.isEmpty() ? null : problems));
+  }
+
+  private static String describe(Map<String, String> skipped) {
+    return skipped.isEmpty()
+        ? ""
+        : skipped.entrySet().stream()
+            .map(each -> each.getKey() + " (" + each.getValue() + ")")
+            .collect(Collectors.joining(", ", "; skipped: ", ""));
   }
 
   /// The source's values may not suit this cluster's zones and machines, so they are only named.

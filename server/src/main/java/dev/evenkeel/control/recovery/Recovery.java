@@ -68,12 +68,17 @@ public record Recovery(
   /// @param disabledTriggers their UUIDs, or the names of Kinesis destinations
   /// @param removedKeys see [RemovedKeys]
   /// @param bytes the approximate size of each survivor's new store
+  /// @param completeMicros for each table that may lose writes, the time before which it loses
+  ///   none, or 0
+  /// @param partialMillis when each transaction began that may be applied only in part
   public record Effects(
       List<Integer> lostNodes,
       List<String> rebuiltIndexes,
       List<String> disabledTriggers,
       Map<String, Long> removedKeys,
-      Map<Integer, Long> bytes) {}
+      Map<Integer, Long> bytes,
+      Map<String, Long> completeMicros,
+      List<Long> partialMillis) {}
 
   public Plan plan() throws IOException {
     try (ScratchStore store = scratch.open()) {
@@ -175,7 +180,13 @@ public record Recovery(
                 .toList();
     Effects effects =
         new Effects(
-            lost, salvage.rebuiltIndexes, triggers, new RemovedKeys(system).all(), bytes(all));
+            lost,
+            salvage.rebuiltIndexes,
+            triggers,
+            new RemovedKeys(system).all(),
+            bytes(all),
+            completeMicros(all),
+            settlement.partialMillis());
     List<String> summary = text.summary(effects);
     boolean lacksLog = archive != null && (copies == null || copies.newestMicros() == 0);
     // No plan can be confirmed while the cluster still runs somewhere and writes to the archive.
@@ -201,6 +212,20 @@ public record Recovery(
     }
     return new Plan(
         cluster, groups.identity(reports.self()), rows, summary, work.notes(), effects, lacksLog);
+  }
+
+  private static Map<String, Long> completeMicros(List<TableSalvage.Salvaged> tables) {
+    Map<String, Long> times = new TreeMap<>();
+    for (TableSalvage.Salvaged table : tables) {
+      table.partitions().groups.stream()
+          .filter(group -> !group.isComplete())
+          .forEach(group ->
+              times.merge(
+                  table.name(),
+                  group.remnants().isEmpty() ? group.completeMicros() : 0,
+                  Math::min));
+    }
+    return times;
   }
 
   private List<Integer> lostNodes(SystemTable system) throws IOException {

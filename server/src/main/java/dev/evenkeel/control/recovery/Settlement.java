@@ -215,6 +215,11 @@ final class Settlement {
     }
   }
 
+  /// Returns when each transaction began that may be applied only in part.
+  List<Long> partialMillis() {
+    return partial.keySet().stream().map(TransactionId::startedMillis).toList();
+  }
+
   /// Returns the requests that release a group's locks.
   List<Request.Finish> finishes(SalvagedGroup group) {
     return group.locks().keySet().stream()

@@ -117,8 +117,10 @@ public final class LostRegion implements AutoCloseable {
       }
     }
     List<String> warnings = new ArrayList<>(clockWarnings(window, micros, now));
+    boolean isTimeDoubtful = !warnings.isEmpty();
     warnings.addAll(reader.skippedSnapshots());
-    return new RegionState(system, moments, losses, time(micros), warnings);
+    return new RegionState(
+        system, moments, losses, time(micros), micros, isTimeDoubtful, true, warnings);
   }
 
   /// Explains why a table cannot be restored to a time, or returns an empty string.
@@ -192,12 +194,15 @@ public final class LostRegion implements AutoCloseable {
     intact.forEach((id, ends) ->
         moments.put(
             id, moment.with(cut.of(Stream.concat(ends.stream(), ofLedger.stream()).toList()))));
+    @Nullable Long known = complete < now && settled > 0 ? settled : null;
     return new RegionState(
         newest(),
         moments,
         losses,
-        "the end of its archived log"
-            + (complete < now && settled > 0 ? " (" + time(settled) + " or later)" : ""),
+        "the end of its archived log" + (known == null ? "" : " (" + time(known) + " or later)"),
+        known,
+        false,
+        cut.isProven(),
         damageWarnings(cut, ofLedger));
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.admin;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.data.admin.NodeList;
+import dev.evenkeel.data.admin.RestoreReport;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,10 +64,10 @@ public interface Fleet {
   ///
   /// @param job the number of the job that performs it, or 0 if it is already complete
   /// @param message a human-readable description
-  /// @param problems the parts of the request that are not carried out, or may be incomplete
-  record Plan(long job, String message, List<String> problems) {
+  /// @param restore null unless the action is a restore
+  record Plan(long job, String message, @Nullable RestoreReport restore) {
     public Plan(long job, String message) {
-      this(job, message, List.of());
+      this(job, message, null);
     }
   }
 }

@@ -126,7 +126,6 @@ record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan
   public Response run(Members request) {
     Fleet.Plan plan = step.apply(request);
     JsonOut out = JsonOut.start().number("job", plan.job()).string("message", plan.message());
-
-    return Response.ok(plan.problems().isEmpty() ? out : out.strings("problems", plan.problems()));
+    return Response.ok(plan.restore() == null ? out : out.members(plan.restore()));
   }
 }
