@@ -316,8 +316,8 @@ public final class RestoreCoordinator {
   private boolean advance(Table table, Backup backup, Preloading preload) throws IOException {
     PlacementMessage.Preloaded status = preload.step.get();
     if (!status.problem().isEmpty()) {
-      cancelIfLogIsLost(table, backup);
       cancelIfSourceIsGone(table, backup, preload, status);
+      cancelIfLogIsLost(table, backup);
       throw new IOException(status.problem());
     }
     preload.incompleteSince = null;
@@ -352,17 +352,23 @@ public final class RestoreCoordinator {
     }
   }
 
-  /// Deletes the table of a point-in-time restore that can never finish.
+  /// Deletes the table of a point-in-time restore that can never finish. The source can record a
+  /// gap after the request was accepted, even if it is another cluster's archive.
   private void cancelIfLogIsLost(Table table, Backup backup) throws IOException {
     Backup.@Nullable Moment moment = backup.moment();
-    if (moment == null || !moment.region().equals(context.archive().region())) {
+    if (moment == null
+        || backup.state() == Backup.State.AVAILABLE
+        || !(moment.isForeign() || moment.isIn(context.archive().region()))) {
       return;
     }
     String loss = context.readers().loss(backup);
-    if (!loss.isEmpty()) {
-      context.records().raiseAlarm("the restore of table " + table.name() + " failed: " + loss);
-      var _ = abandon(table, loss);
+    if (loss.isEmpty()) {
+      return;
     }
+    if (moment.region().equals(context.archive().region())) {
+      context.records().raiseAlarm("the restore of table " + table.name() + " failed: " + loss);
+    }
+    var _ = abandon(table, loss);
   }
 
   /// Whether the table's first snapshots are archived. Preloaded items are in no log, so using the

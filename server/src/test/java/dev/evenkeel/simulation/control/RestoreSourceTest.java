@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.control;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.RestoreReport;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.encryption.TestKeys;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
@@ -221,6 +222,25 @@ class RestoreSourceTest {
     target.until(
         "ListJobs", "{}", jobs -> jobs.body().matches(".*\"failed\".*the source is incomplete.*"));
     target.until("ListTables", "{}", tables -> !tables.body().contains("drill"));
+  }
+
+  @Test
+  void itFailsIfTheSourceRecordsAGapMeanwhile() {
+    target.ok("SetJobPace", "{'Pace':'paused','Seconds':5}");
+    String timeline = copy.names("regions/").getFirst().split("/", -1)[1];
+    long micros = Objects.requireNonNull(restore("").as(RestoreReport.class).time()) * 1_000_000;
+    copy.objects.put(
+        "regions/%s/gaps/%016x-%016x-%016x-%016x"
+            .formatted(timeline, Long.MAX_VALUE, 0, micros - 1, micros + 1),
+        new byte[0]);
+    // A restart discards what was read from the source before.
+    target.stopRegion();
+    target.startRegion();
+
+    target.until(
+        "ListJobs", "{}", jobs -> jobs.body().matches(".*\"failed\".*clock was set back.*"));
+    target.until("ListTables", "{}", tables -> !tables.body().contains("drill"));
+    assertThat(target.ok("DescribeArchive", "{}").body()).doesNotContain("clock was set back");
   }
 
   private static long journalMicros(String name) {
