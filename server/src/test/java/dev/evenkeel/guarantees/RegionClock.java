@@ -179,6 +179,10 @@ public final class RegionClock {
     return steps().anyMatch(step -> Math.abs(shownAt(step - 1) - shown) <= 10 * TOLERANCE);
   }
 
+  public boolean hasStepIn(Period period) {
+    return steps().anyMatch(step -> period.from() <= step && step <= period.to());
+  }
+
   private LongStream steps() {
     return offsets.tailMap(0L, false).keySet().stream().mapToLong(Long::longValue);
   }

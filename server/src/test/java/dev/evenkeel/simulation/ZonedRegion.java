@@ -391,6 +391,22 @@ public final class ZonedRegion implements FaultTarget {
     storage = options;
   }
 
+  public void checkpointInterval(Duration interval) {
+    storage =
+        new StorageOptions(
+            interval,
+            storage.logSegmentsMax(),
+            storage.failedAfter(),
+            storage.rebuildAfter(),
+            storage.copyLimit(),
+            storage.queriesRoutes(),
+            storage.admits(),
+            storage.backlog(),
+            storage.protocol(),
+            storage.retention(),
+            storage.leaderZones());
+  }
+
   public void rebuildAfter(Duration wait) {
     storage(storage.withRebuildAfter(() -> wait));
   }

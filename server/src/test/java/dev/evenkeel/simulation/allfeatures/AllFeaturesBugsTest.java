@@ -65,18 +65,6 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("imports items from a damaged object")
             .patch("service/transfer/ImportStages.java", "found.size() > damaged.size()", "false")
             .caughtBy(plan(Procedure.EXPORT_AND_IMPORT).seed(1), broken(Guarantee.READS)),
-        mutant("every restore from another archive fails")
-            .patch(
-                "control/backups/RestoreFromSource.java",
-                "if (archives == null) {",
-                "if (archives == null || request.has(SOURCE)) {")
-            .caughtBy(plan(Procedure.RESTORE_ELSEWHERE).seed(1), "FAILED_RESTORE_ELSEWHERE of"),
-        mutant("every incremental export fails")
-            .patch(
-                "frontend/api/transfer/ExportTableToPointInTime.java",
-                "|| !request.need(INCREMENTAL).has(FROM)",
-                "|| request.need(INCREMENTAL).has(FROM)")
-            .caughtBy(plan(Procedure.EXPORT_CHANGES).seed(1), "FAILED_INCREMENTAL_EXPORT of"),
         mutant("an incremental export omits deletions")
             .patch(
                 "service/transfer/ExportStages.java",
@@ -143,9 +131,6 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("history expires by the wall clock")
             .patch("service/archive/HistoryNeeds.java", "context.trustedTime()", "context.time()")
             .caughtBy(wrongClocks.seed(2), broken(Guarantee.HONEST)),
-        mutant("deletes a timeline without watching it")
-            .patch("control/backups/TimelineDeletion.java", "requireQuiet(id, issued);", "")
-            .caughtBy(plan(Procedure.DELETE_RUNNING_TIMELINE).seed(1), broken(Guarantee.KEPT)),
         mutant("keeps every snapshot of an idle table")
             .patch("service/archive/Trim.java", "? snapshot.takenMicros()", "? Long.MAX_VALUE")
             .caughtBy(

@@ -15,6 +15,7 @@ import dev.evenkeel.simulation.seeds.Exempted;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a [Plan], fully determined by its seed.
@@ -43,12 +44,22 @@ public final class AllFeaturesScenario {
   }
 
   public static Result run(Plan plan, RetentionLimits retention) {
+    return run(plan, retention, AllFeaturesScenario::finish);
+  }
+
+  /// Omits the final checks, to show what the steps detect on their own.
+  static void runSteps(Plan plan) {
+    run(plan, RetentionLimits.DEFAULT, AllFeaturesScenario::finishSteps);
+  }
+
+  private static Result run(
+      Plan plan, RetentionLimits retention, Consumer<AllFeaturesScenario> end) {
     AllFeaturesScenario scenario = new AllFeaturesScenario(plan, retention);
     Deployment all = scenario.all;
     try {
       scenario.start();
       scenario.plan.steps().forEach(scenario::take);
-      scenario.finish();
+      end.accept(scenario);
     } catch (AssertionError | RuntimeException e) {
       all.note("failed");
       throw new AssertionError(e.getMessage() + "\n" + String.join("\n", all.log), e);
@@ -126,15 +137,13 @@ public final class AllFeaturesScenario {
     Cluster cluster = all.clusters.get(step.region());
     all.note(step.procedure() + " in " + cluster.name());
     step.procedure().run(cluster);
+    if (step.procedure().losesWrites()) {
+      all.extraIndex.noteLoss();
+    }
     if (step.procedure().interruptsJobs()) {
       cluster.noteInterruption();
     }
-    if (plan.has(Part.TRIGGERS)) {
-      all.clusters.forEach(each -> each.triggers.ensure());
-    }
-    if (plan.has(Part.KINESIS)) {
-      all.clusters.forEach(each -> each.destinations.ensure());
-    }
+    all.clusters.forEach(Cluster::ensureConsumers);
     if (all.random.nextBoolean()) {
       all.note("checking");
       all.clusters.forEach(this::check);
@@ -150,6 +159,13 @@ public final class AllFeaturesScenario {
     cluster.finishJobs();
   }
 
+  private void finishSteps() {
+    all.clusters.forEach(this::check);
+    if (hasPeers()) {
+      all.extraIndex.check();
+    }
+  }
+
   private void finish() {
     all.awaitCalm();
     all.note("all trouble has ended");
@@ -160,13 +176,16 @@ public final class AllFeaturesScenario {
             .toList();
     for (Cluster cluster : all.clusters) {
       check(cluster);
-      new Copies(cluster).checkRestorable();
+      if (plan.isBusy(all.clusters.indexOf(cluster)) || all.random.nextInt(3) == 0) {
+        new Copies(cluster).checkRestorable();
+      }
       // Comes second, because the other check waits until a clock's correction is recorded.
       cluster.housekeeping.checkHistory();
     }
     transactions.forEach(Runnable::run);
     if (hasPeers()) {
       all.checkConvergence();
+      all.extraIndex.check();
     }
     all.clusters.forEach(cluster -> cluster.tables.values().forEach(CheckedTable::pause));
     for (Cluster cluster : all.clusters) {

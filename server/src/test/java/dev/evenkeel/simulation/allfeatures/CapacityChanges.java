@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.allfeatures;
 
-import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.control.Calls;
 
 /// The procedures of `capacity.md`, on [Cluster#PLAIN], because a table with a vector index cannot
@@ -24,16 +24,18 @@ record CapacityChanges(Cluster cluster) {
     String units =
         "'ProvisionedThroughput':{'ReadCapacityUnits':100,'WriteCapacityUnits':%d}"
             .formatted(all.random.nextInt(100, 2_500));
-    ClientResponse update =
-        cluster.definite(
+    boolean isAccepted =
+        cluster.change(
+            Cluster.PLAIN,
             "UpdateTable",
             "{'TableName':'plain','BillingMode':'PROVISIONED',%s,'GlobalSecondaryIndexUpdates':[{'Update':{'IndexName':'byValue',%s}}]}"
                 .formatted(units, units));
-    all.note("provisioning: " + update.kind());
-    if (update.isOk()) {
+    if (isAccepted) {
+      calls.untilOk("DescribeTable", Calls.named(Cluster.PLAIN), "\"ReadCapacityUnits\":100");
       calls.ok(
           "AutoScaling.RegisterScalableTarget",
           "{%s,'MinCapacity':500,'MaxCapacity':3000}".formatted(TARGET));
+      Guarantee.DURABLE.require(hasAutoScaling(), "a scalable target is not registered");
       cluster.table(Cluster.PLAIN).scaledSince = all.now();
     }
     all.sleepUpTo(4 * Calls.SECOND);

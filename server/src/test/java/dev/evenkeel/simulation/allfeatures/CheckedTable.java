@@ -122,10 +122,12 @@ final class CheckedTable {
     }
   }
 
-  /// Checks the stream, and returns its records. All clients must be paused.
+  /// Checks the stream, and returns its records. All clients must be paused. The check can fail for
+  /// a moment after a split.
   ChangeLog checkStream() {
     String arn = Calls.member(calls.ok("DescribeTable", Calls.named(name)), "LatestStreamArn");
-    Map<String, List<ClientResponse>> pages = calls.readShards(arn);
+    calls.awaitSplits();
+    Map<String, List<ClientResponse>> pages = calls.readListedShards(arn);
     shards.check(pages);
     List<Change> records =
         pages.values().stream()

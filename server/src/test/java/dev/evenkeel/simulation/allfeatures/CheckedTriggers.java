@@ -120,7 +120,11 @@ final class CheckedTriggers {
         watched.put(arn, added);
         start(arn, filter(table));
         watched.put(arn, new Watched(table, added.deliveries, all.now()));
-      } else if (!state(arn).equals("Enabled")) {
+      } else if (all.exemptIf(
+          !state(arn).equals("Enabled"),
+          Exemption.FAULT_COPY_DETECTED_LATE,
+          table.view,
+          all.since(table.since))) {
         // The archive may show only later that the cluster is a copy.
         Guarantee.TRIGGERED.require(isCopy, "the trigger of", table.view, "is", state(arn));
         start(arn, filter(table));

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One cluster with its tables, and what its operator remembers about it.
@@ -115,6 +116,9 @@ final class Cluster {
     region.clockError(deployment.advancedMicros());
     region.hasStartGuards = true;
     region.drawRebuildAfter();
+    if (!deployment.plan.has(Part.QUICK_CHECKPOINTS)) {
+      region.checkpointInterval(Duration.ofMillis(500));
+    }
     // With the default, shards roll over only when the clocks jump.
     region.shardLifetime =
         deployment.seed % 4 == 0 || !deployment.plan.has(Part.ROLLOVER)
@@ -241,6 +245,22 @@ final class Cluster {
         || !deployment.couldArchiveSince(this, time);
   }
 
+  /// A restore that returned ever older data would be honest, but useless. The time that it reports
+  /// must therefore be shortly before the cluster's end, unless trouble has delayed the archive.
+  void requireRecent(long reported, long end, Object table) {
+    long from = end - RegionRestore.LAG_MAX;
+    if (deployment.exemptIf(
+        reported < from, Exemption.ARCHIVE_BEHIND, table, new Period(reported, end))) {
+      Guarantee.HONEST.require(
+          hadTroubleSince(from - RegionRestore.LAG_MAX) || clock.isAmbiguous(clock.shownAt(end)),
+          table,
+          "is only complete up to",
+          reported,
+          "of",
+          end);
+    }
+  }
+
   /// Returns the time before which a copy must have every write, if it reports the given time.
   long completeBefore(long reportedMicros, String table) {
     deployment.count(Exemption.LOSS_AFTER_CLOCK_STEP);
@@ -257,14 +277,11 @@ final class Cluster {
 
   /// Whether the manual asks for a repair of the global replica that has just gone back in time.
   boolean needsRepair() {
-    deployment.count(Exemption.FAULT_REPAIR_AFTER_WRONG_CLOCK);
-    if (deployment.hasUnreliableClocks) {
-      deployment.exempt(
-          Exemption.FAULT_REPAIR_AFTER_WRONG_CLOCK,
-          global().view,
-          deployment.since(global().since));
-    }
-    return deployment.hasUnreliableClocks;
+    return deployment.exemptIf(
+        deployment.hasUnreliableClocks,
+        Exemption.FAULT_REPAIR_AFTER_WRONG_CLOCK,
+        global().view,
+        deployment.since(global().since));
   }
 
   long seconds() {
@@ -278,6 +295,29 @@ final class Cluster {
             each.name.equals(name) && each.since < period.from() && period.to() < each.until)
         .findFirst()
         .orElse(null);
+  }
+
+  /// Checks a restored table against the one that had its name in a period. If several had it, the
+  /// items must equal one of them.
+  void checkRestored(String name, Map<String, String> items, Period period, RegionClock restored) {
+    List<Guarantee.Violation> differences = new ArrayList<>();
+    List<CheckedTable> namesakes =
+        Stream.concat(abandoned.stream(), everUsed.stream())
+            .filter(each -> each.name.equals(name))
+            .toList();
+    for (CheckedTable table : namesakes.reversed()) {
+      try {
+        long from = table.since < period.from() ? period.from() : 0;
+        table.view.checkRestored(items, new Period(from, period.to()), restored, deployment.now());
+        return;
+      } catch (Guarantee.Violation e) {
+        differences.add(e);
+      }
+      if (table.since < period.from()) {
+        break;
+      }
+    }
+    throw Guarantee.EXACT.violation(name, "equals no table of that name:", differences);
   }
 
   /// Starts a client for a table, in place of any earlier one.
@@ -313,20 +353,6 @@ final class Cluster {
       new Copies(this).restoreDeleted(deleted, deployment.since(start));
     }
     create(name, new Dataset());
-  }
-
-  /// Changes a setting that all replicas of the global table share: adds an index, or removes it.
-  void changeIndex() {
-    boolean exists = calls.ok("DescribeTable", Site.NAMED).body().contains("\"extra\"");
-    definite(
-        "UpdateTable",
-        exists
-            ? "{'TableName':'global','GlobalSecondaryIndexUpdates':[{'Delete':{'IndexName':'extra'}}]}"
-            : """
-            {'TableName':'global','AttributeDefinitions':[{'AttributeName':'g','AttributeType':'S'}],
-             'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra','Projection':{'ProjectionType':'ALL'},
-               'KeySchema':[{'AttributeName':'g','KeyType':'HASH'}]}}]}
-            """);
   }
 
   void split(String table) {
@@ -381,6 +407,20 @@ final class Cluster {
         operation,
         body,
         response -> response.isOk() || (!response.error().isEmpty() && !response.isServerError()));
+  }
+
+  /// Requests a change of a table, and returns whether it is accepted. Only trouble or another
+  /// change may prevent that.
+  boolean change(String table, String operation, String body) {
+    long start = deployment.now();
+    boolean isChanging = calls.ok("DescribeTable", Calls.named(table)).body().contains("ING\"");
+    ClientResponse response = definite(operation, body);
+    if (deployment.exemptIf(
+        !response.isOk(), Exemption.REJECTED_CHANGE, table, deployment.since(start))) {
+      Guarantee.JOBS_END.require(
+          isChanging || deployment.hadTroubleSince(start), operation, "is rejected:", response);
+    }
+    return response.isOk();
   }
 
   /// Gives each table the consumers of its stream that the plan has.

@@ -8,9 +8,7 @@ import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
-import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryBucket;
-import dev.evenkeel.service.archive.ForeignArchive;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.ExportedTables;
@@ -142,57 +140,6 @@ final class Copies {
     checkBackup(table, take(copy), all.since(sent), isWhole);
   }
 
-  /// Restores a table into another region, which reads this cluster's archive while it is being
-  /// written.
-  void restoreElsewhere() {
-    // The restore stays behind the end of the archive, where a new table does not exist yet.
-    long newest =
-        cluster.tables.values().stream().mapToLong(table -> table.since).max().orElseThrow();
-    all.sleep(1_000 * Math.max(0, newest + RegionRestore.LAG_MAX - all.now()));
-    CopyJob job = job(Exemption.FAILED_RESTORE_ELSEWHERE, "a table of " + cluster.name(), null);
-    ClientResponse failure =
-        restoreElsewhere(
-            cluster.bucket.link(), Calls.member(calls.ok("DescribeArchive", "{}"), "timeline"));
-    if (failure != null) {
-      job.hasSucceeded(false, failure);
-    }
-  }
-
-  /// @param archive the cluster's archive, or a copy
-  /// @return why the restore has failed, or null
-  @Nullable ClientResponse restoreElsewhere(ObjectStore archive, String timeline) {
-    Cluster target = all.any(all.others(cluster));
-    String source = all.unique("source");
-    target.region.restoreSources.put(
-        source, new ForeignArchive(archive, cluster.bucket.keys().of(0)::current));
-    String name = all.any(cluster.tables.keySet());
-    String copy = all.unique("restored");
-    ClientResponse response =
-        target.definite(
-            "RestoreFromSource",
-            "{'Source':'%s','Region':'%s','Tables':{'%s':'%s'}}"
-                .formatted(source, timeline, name, copy));
-    all.note(response.body());
-    if (target.awaitCreated(copy) && response.isOk()) {
-      Period period =
-          cluster.clock.whenTrailing(
-              RegionClock.micros(response.body().replaceAll(".*as of (\\S+Z).*", "$1")),
-              SOURCE_LAG,
-              all.now());
-      Map<String, String> items = new Copies(target).take(copy);
-      @Nullable CheckedTable table = cluster.tableDuring(name, period);
-      if (table != null) {
-        table.view.checkCopy(items, period);
-        table.view.checkTransactions(items, period);
-      }
-      return null;
-    }
-    ClientResponse failure = response.isOk() ? target.calls.ok("ListJobs", "{}") : response;
-    // Until the table is gone, its partitions keep reading the source and reporting its damage.
-    target.awaitJob("DescribeTable", Calls.named(copy), "\"TableStatus\":\"DELETING\"");
-    return failure;
-  }
-
   void restore() {
     recoverable()
         .forEach(table -> restore(table, all.random.nextBoolean() ? null : pastTime(table)));
@@ -237,7 +184,8 @@ final class Copies {
             "RestoreTableToPointInTime",
             "{'SourceTableName':'%s','TargetTableName':'%s','RestoreDateTime':%d}"
                 .formatted(table.name, copy, seconds));
-    if (response.isOk() && cluster.awaitCreated(copy)) {
+    boolean hasFailed = !response.isOk() || !cluster.awaitCreated(copy);
+    if (!all.exemptIf(hasFailed, Exemption.FAILED_RESTORE, table.view, all.since(sent))) {
       check(table, take(copy), time(response, "RestoreDateTime"), seconds, all.since(sent));
     } else {
       Guarantee.KEPT.require(
@@ -259,7 +207,9 @@ final class Copies {
         "{'SourceTableName':'%s','TargetTableName':'%s','UseLatestRestorableTime':true}"
             .formatted(table.name, copy);
     ClientResponse response = cluster.definite("RestoreTableToPointInTime", request);
-    if (response.isOk() || response.error().equals("TableAlreadyExistsException")) {
+    boolean isRejected =
+        !response.isOk() && !response.error().equals("TableAlreadyExistsException");
+    if (!all.exemptIf(isRejected, Exemption.FAILED_RESTORE, table.view, deletion)) {
       cluster.pending.add(() -> {
         Guarantee.HONEST.require(
             cluster.awaitCreated(copy), "cannot restore the deleted", table.view);

@@ -1,8 +1,8 @@
 package dev.evenkeel.simulation.allfeatures;
 
+import dev.evenkeel.data.admin.RestoreReport;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
-import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -12,10 +12,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -65,13 +63,7 @@ final class DamagedArchive {
             && all.couldArchiveSince(cluster, start - RegionRestore.LAG_MAX)
             && recent.stream().noneMatch(name -> name.contains("/gaps/"));
 
-    ClientResponse response = new Copies(cluster).restoreElsewhere(copy.link(), timeline);
-    String failure = response == null ? "" : response.body();
-    // A new table may not be old enough for this command.
-    require(
-        failure.isEmpty() || failure.matches(".*(has no table|did not exist|clock).*"),
-        mustRestore,
-        failure);
+    restoreTable(timeline, copiedAt, mustRestore);
     restoreRegion(timeline, copiedAt, mustRestore);
   }
 
@@ -107,10 +99,47 @@ final class DamagedArchive {
     }
   }
 
-  private static void require(boolean isRestored, boolean mustRestore, String message) {
+  private void restoreTable(String timeline, long copiedAt, boolean mustRestore) {
+    ForeignRestore restore = new ForeignRestore(cluster);
+    ClientResponse response = restore.from(copy.link(), timeline);
+    String failure = response == null ? "" : response.body();
+    // This command stays behind the end of the log and before any gap, where a table may not exist.
+    boolean isTooNew =
+        failure.matches(".*(has no table|did not exist).*")
+            && (restore.table().since > copiedAt - RegionRestore.LAG_MAX
+                || cluster.hadTroubleSince(restore.table().since));
+    if (isTooNew || (failure.contains("clock") && cluster.hadClockStep())) {
+      all.exemptIf(
+          true, Exemption.FAILED_DAMAGED_RESTORE, restore.table().view, all.since(copiedAt));
+    } else {
+      require(response == null, mustRestore, restore.table().name, failure);
+    }
+  }
+
+  private void require(boolean isRestored, boolean mustRestore, String table, String message) {
     Guarantee.JOBS_END.require(isRestored || !mustRestore, "intact data is not restored:", message);
     Guarantee.HONEST.require(
         isRestored || NAMES_DAMAGE.matcher(message).find(), "the damage is not named:", message);
+    all.exemptIf(
+        !isRestored,
+        Exemption.FAILED_DAMAGED_RESTORE,
+        table,
+        all.since(cluster.table(table).since));
+  }
+
+  private void check(Cluster drill, String name, RestoreReport report, long copiedAt) {
+    @Nullable Long time = report.time();
+    Period period =
+        new Period(time == null ? 0 : cluster.completeBefore(time * 1_000_000, name), copiedAt);
+    @Nullable CheckedTable source = cluster.tableDuring(name, period);
+    if (!drill.awaitCreated(name)) {
+      Guarantee.EXACT.require(source == null, name, "is left out without a reason");
+    } else if (!all.exemptIf(
+        report.mayHavePartialTransactions(), Exemption.PARTIAL_TRANSACTIONS, name, period)) {
+      cluster.checkRestored(name, drill.items(name), period, drill.clock);
+    } else if (source != null) {
+      source.view.checkWritten(drill.items(name));
+    }
   }
 
   private void restoreRegion(String timeline, long copiedAt, boolean mustRestore) {
@@ -128,19 +157,20 @@ final class DamagedArchive {
                         && !each.body().contains("archive cannot be used")));
     String summary = response.body();
     all.note(summary);
-    require(response.isOk(), mustRestore, summary);
-    for (String name : response.isOk() ? cluster.tables.keySet() : Set.<String>of()) {
-      String problem = awaitTable(drill, name, summary);
-      require(problem.isEmpty(), mustRestore, problem);
+    for (String name : cluster.tables.keySet()) {
+      String problem =
+          response.isOk() ? awaitTable(drill, name, response.as(RestoreReport.class)) : summary;
+      require(problem.isEmpty(), mustRestore, name, problem);
       if (problem.isEmpty()) {
-        check(drill, name, new Period(reportedTime(summary, name), copiedAt), summary);
+        check(drill, name, response.as(RestoreReport.class), copiedAt);
       }
     }
     drill.region.nodes().forEach(ZonedNode::stop);
   }
 
   /// Returns why a table is not restored, or an empty string.
-  private String awaitTable(Cluster drill, String name, String summary) {
+  private String awaitTable(Cluster drill, String name, RestoreReport report) {
+    String reason = report.skipped().getOrDefault(name, "");
     String[] problem = {""};
     all.eventually(() -> {
       ClientResponse table = drill.definite("DescribeTable", Calls.named(name));
@@ -148,30 +178,8 @@ final class DamagedArchive {
       boolean isLoading = table.body().contains("\"TableStatus\":\"CREATING\"");
       Guarantee.JOBS_END.require(!isLoading || NAMES_DAMAGE.matcher(jobs).find(), name, jobs);
       problem[0] =
-          isLoading
-              ? jobs
-              : table.isOk() || !summary.contains(name + " (the archive") ? "" : summary;
+          isLoading ? jobs : table.isOk() || !reason.startsWith("the archive") ? "" : reason;
     });
     return problem[0];
-  }
-
-  /// Returns the time up to which the restore claims to have every write.
-  private long reportedTime(String summary, String table) {
-    Matcher time = RegionRestore.AS_OF.matcher(summary);
-    return time.find() ? cluster.completeBefore(RegionClock.micros(time.group(1)), table) : 0;
-  }
-
-  private void check(Cluster drill, String name, Period period, String summary) {
-    @Nullable CheckedTable source = cluster.tableDuring(name, period);
-    if (source != null) {
-      Guarantee.EXACT.require(drill.awaitCreated(name), name, "is left out without a reason");
-      all.count(Exemption.DAMAGED_LEDGER);
-      if (summary.contains("transactions may be incomplete")) {
-        all.exempt(Exemption.DAMAGED_LEDGER, source.view, period);
-        source.view.checkWritten(drill.items(name));
-      } else {
-        source.view.checkRestored(drill.items(name), period, drill.clock, all.now());
-      }
-    }
   }
 }

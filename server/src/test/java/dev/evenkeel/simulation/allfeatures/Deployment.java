@@ -10,6 +10,7 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
+import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
@@ -41,6 +42,7 @@ final class Deployment {
   final List<Cluster> clusters = new ArrayList<>();
   final Dataset global = new Dataset();
   final Items items = new Items();
+  final ExtraIndex extraIndex = new ExtraIndex(this);
 
   /// Whether some items and keys have the maximum size, which needs a larger log.
   final boolean hasLargeItems;
@@ -69,6 +71,7 @@ final class Deployment {
   private final Map<Exemption, Exempted> exempted = new EnumMap<>(Exemption.class);
   private long advancedMicros;
   private int troubles;
+  private long troubleEndedAt = Long.MIN_VALUE;
   private boolean hasWrongClock;
 
   Deployment(Plan plan, RetentionLimits retention) {
@@ -82,6 +85,9 @@ final class Deployment {
     this.random = simulator.stream("all features");
     this.plan = plan;
     this.world = new World(simulator);
+    if (!plan.has(Part.VERIFICATION)) {
+      world.verifyInterval = GlobalTables.Timing.DEFAULT.verifyInterval();
+    }
   }
 
   /// Returns the time on the clients' clock.
@@ -122,6 +128,15 @@ final class Deployment {
   void exempt(Exemption exemption, Object table, Period period) {
     note("exempt: " + exemption + " for " + table + " in " + period);
     exempted.merge(exemption, new Exempted(exemption.name(), 1, 0), Exempted::plus);
+  }
+
+  /// Counts a check, and records that it is weakened if the condition holds. Returns the condition.
+  boolean exemptIf(boolean applies, Exemption exemption, Object table, Period period) {
+    count(exemption);
+    if (applies) {
+      exempt(exemption, table, period);
+    }
+    return applies;
   }
 
   List<Exempted> exempted() {
@@ -184,6 +199,7 @@ final class Deployment {
               () -> {
                 end.run();
                 troubles--;
+                troubleEndedAt = now();
               });
         });
   }
@@ -194,6 +210,11 @@ final class Deployment {
 
   boolean couldArchiveSince(Cluster cluster, long time) {
     return delayedUntil.getOrDefault(cluster.name(), Long.MIN_VALUE) < time;
+  }
+
+  /// Whether any region has had trouble of any kind since a time.
+  boolean hadTroubleSince(long time) {
+    return troubles > 0 || troubleEndedAt >= time;
   }
 
   boolean hasWrongClock() {

@@ -42,6 +42,9 @@ final class DirectoryCopies {
             all, cluster.region.namesake(), Cluster.ArchiveBucket.create(all.simulator), false);
     copy.startIn(clone.region);
     cluster.settings.checkIn(clone);
+    for (String name : List.of(Cluster.ORDERS, Cluster.PLAIN)) {
+      cluster.table(name).view.checkRestored(clone.items(name), copied, clone.clock, all.now());
+    }
     for (String table : cluster.tables.keySet()) {
       for (String key : Site.items(clone.definite("Scan", Calls.named(table))).keySet()) {
         String item = Items.key(key);
@@ -70,10 +73,12 @@ final class DirectoryCopies {
     cluster.tables.values().forEach(CheckedTable::pause);
     all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
     cluster.global().view.lose();
-    all.count(Exemption.FAULT_REPEATED_TRANSACTION);
-    if (cluster.global().view.allowRepeatedTransactions(copied)) {
-      all.exempt(Exemption.FAULT_REPEATED_TRANSACTION, cluster.global().view, copied);
-    }
+    ReplicaView global = cluster.global().view;
+    all.exemptIf(
+        global.allowRepeatedTransactions(copied),
+        Exemption.FAULT_REPEATED_TRANSACTION,
+        global,
+        copied);
     all.note("putting back " + copied);
     cluster.triggers.expectCopy();
     cluster.destinations.expectCopy();

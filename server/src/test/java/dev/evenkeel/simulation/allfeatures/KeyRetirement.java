@@ -34,6 +34,7 @@ final class KeyRetirement {
   }
 
   void run() {
+    long start = all.now();
     EncryptionKey old = file.rotate();
     calls.delete(IDLE);
     calls.create(IDLE);
@@ -52,6 +53,7 @@ final class KeyRetirement {
       all.sleep(2 * Calls.SECOND);
       retire(old, attempt == ATTEMPTS - 1);
     }
+    all.exemptIf(file.has(old), Exemption.KEY_IN_USE, IDLE, all.since(start));
     calls.checkBackup(IDLE, all.unique("restored"), Set.of("only"));
   }
 
@@ -80,8 +82,9 @@ final class KeyRetirement {
       } catch (IOException e) {
         all.note("cannot retire a key that is used in " + places + ": " + e.getMessage());
         Guarantee.JOBS_END.require(
-            !isLast || !places.equals(Set.of(timeline)),
-            "expired history keeps a key from retiring");
+            !isLast || !Set.of(timeline).containsAll(places),
+            "expired history keeps a key from retiring:",
+            e.getMessage());
       }
     } catch (IOException e) {
       throw new AssertionError(e);

@@ -43,7 +43,22 @@ final class NodeChanges {
   void rollOut() {
     String silence = "{'Alarm':'UnderReplicated','Seconds':%d}";
     calls.ok("SilenceAlarm", silence.formatted(7 * 86_400));
-    all.note("rollout: " + new InterruptedRollout(calls, all.random).runToEnd());
+    long start = all.now() - RegionRestore.LAG_MAX;
+    InterruptedRollout rollout = new InterruptedRollout(calls, all.random);
+    String result = rollout.runToEnd();
+    all.note("rollout: " + result);
+    // A smaller cluster would be unavailable, so it rejects a rollout.
+    if (hasThreeZones()
+        && all.exemptIf(
+            !rollout.hasEndedAsAsked(),
+            Exemption.UNFINISHED_ROLLOUT,
+            cluster.name(),
+            all.since(start))) {
+      Guarantee.JOBS_END.require(
+          all.hadTroubleSince(start) || cluster.hadTroubleSince(start),
+          "a rollout has failed:",
+          result);
+    }
     calls.await("all processes serve", cluster.region::serves);
     if (cluster.definite("SilenceAlarm", silence.formatted(0)).isOk()) {
       all.eventually(() ->

@@ -15,6 +15,12 @@ public enum Part {
   /// Scrub can have a cycle within a run, and has one at its end.
   SCRUB,
 
+  /// The regions compare their replicas every few seconds, and not only on request.
+  VERIFICATION,
+
+  /// The nodes check the length of their logs twenty times as often as in production.
+  QUICK_CHECKPOINTS,
+
   /// Regions in which no step happens have regional tables too.
   BUSY_PEERS
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 ///
 /// @param isUpgraded whether the regions start at the previous cluster version
 public record Plan(long seed, int regions, boolean isUpgraded, List<Step> steps, Set<Part> parts) {
-  private static final int FULL_ONE_IN = 20;
+  private static final int FULL_ONE_IN = 50;
 
   /// The trouble begins shortly before or during the procedure.
   ///
@@ -78,11 +78,12 @@ public record Plan(long seed, int regions, boolean isUpgraded, List<Step> steps,
     List<Trouble> trouble = some(List.of(Trouble.values()), troubleKinds, random);
     List<Step> steps = new ArrayList<>();
     while (steps.size() < count) {
+      // Each kind gets a turn, but some steps repeat a procedure instead.
+      int kind =
+          random.nextBoolean() ? steps.size() % procedureKinds : random.nextInt(procedureKinds);
       steps.add(
           new Step(
-              region.getAsInt(),
-              procedures.get(random.nextInt(procedureKinds)),
-              some(trouble, random.nextInt(3), random)));
+              region.getAsInt(), procedures.get(kind), some(trouble, random.nextInt(3), random)));
     }
     return steps;
   }

@@ -18,7 +18,7 @@ public enum Procedure {
   LOSE_REGION_DURING_FILL(cluster -> new ReplicaChanges(cluster).loseDuringFill()),
   PAIR_AND_REPAIR(cluster -> new ReplicaChanges(cluster).pairAndRepair()),
   RECREATE_TABLE(Cluster::recreateTable),
-  CHANGE_INDEX(Cluster::changeIndex),
+  CHANGE_INDEX(cluster -> cluster.deployment.extraIndex.change(cluster)),
   CHANGE_ACCESS(cluster -> cluster.resources.change()),
   CHANGE_CAPACITY(cluster -> new CapacityChanges(cluster).run()),
   CREATE_OVERSIZED_TABLE(OversizedTable::run),
@@ -36,7 +36,7 @@ public enum Procedure {
   CHANGE_PACE(cluster -> new Copies(cluster).atAnotherPace()),
   ROTATE_KEY(KeyRotation::run),
   SCHEDULE_BACKUPS(cluster -> new Copies(cluster).schedule()),
-  RESTORE_ELSEWHERE(cluster -> new Copies(cluster).restoreElsewhere()),
+  RESTORE_ELSEWHERE(cluster -> new ForeignRestore(cluster).run()),
   KEEP_BACKUPS(cluster -> cluster.housekeeping.protect()),
   MISTYPE_RETENTION(cluster -> cluster.housekeeping.mistypeRetention()),
   PRUNE_UNDER_WRONG_CLOCKS(cluster -> new WrongClocks(cluster).run()),
@@ -93,6 +93,14 @@ public enum Procedure {
           MOVE_ARCHIVE,
           FREE_DISK_SPACE ->
           true;
+      default -> false;
+    };
+  }
+
+  /// Whether the operator accepts that a region loses its recent changes.
+  boolean losesWrites() {
+    return switch (this) {
+      case RESTORE_REGION, PUT_BACK, LOSE_REGION, LOSE_REGION_DURING_FILL, RECOVER -> true;
       default -> false;
     };
   }

@@ -4,7 +4,6 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 
 import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.guarantees.Period;
-import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.ZonedNode;
@@ -13,12 +12,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The procedure of `recovery.md`: two nodes are lost, and return after the recovery.
 final class QuorumLoss {
-  private static final String AFTER = "writes after ";
-  private static final Pattern PARTIAL = Pattern.compile("begun at (\\S+), may be missing");
 
   private final Cluster cluster;
   private final Deployment all;
@@ -71,21 +68,17 @@ final class QuorumLoss {
 
   /// The table must have every write that the plan does not list as possibly lost.
   private void check(String name, Recovery.Plan plan, long stopped) {
-    long complete = stopped;
-    for (List<String> row : plan.rows()) {
-      if (row.getFirst().equals(name) && !row.getLast().equals("nothing")) {
-        long micros = RegionClock.micros(row.getLast().substring(AFTER.length()));
-        complete = Math.min(complete, cluster.completeBefore(micros, name));
-      }
-    }
+    @Nullable Long reported = plan.effects().completeMicros().get(name);
+    long complete =
+        reported == null ? stopped : Math.min(stopped, cluster.completeBefore(reported, name));
+    cluster.requireRecent(complete, stopped, name);
     ReplicaView before = cluster.table(name).view;
     Map<String, String> items = cluster.items(name);
-    PARTIAL
-        .matcher(String.join("\n", plan.notes()))
-        .results()
-        .forEach(each ->
-            before.allowPartialTransaction(
-                cluster.clock.when(RegionClock.micros(each.group(1)), all.now())));
+    List<Long> partial = plan.effects().partialMillis();
+    all.exemptIf(
+        !partial.isEmpty(), Exemption.PARTIAL_TRANSACTIONS, before, new Period(complete, stopped));
+    partial.forEach(
+        millis -> before.allowPartialTransaction(cluster.clock.when(millis * 1_000, all.now())));
     before.checkRestored(items, new Period(complete, stopped), cluster.clock, all.now());
     cluster.use(name, before.fork(items, cluster.clock));
   }

@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.allfeatures;
 
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
+import dev.evenkeel.data.admin.RestoreReport;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
@@ -12,28 +13,27 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
 import dev.evenkeel.tools.client.Credentials;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Loses a cluster, and restores it from its archive into a new one.
 final class RegionRestore {
 
-  static final Pattern AS_OF = Pattern.compile("as of [^:;]*?(\\d{4}-\\S+Z)");
-
   /// How far a working archive may be behind, in µs.
   static final long LAG_MAX = 10_000_000;
+
+  /// How long the archive keeps the catalogue's history, in µs.
+  private static final long CATALOGUE_HISTORY = 86_400_000_000L;
 
   private final Cluster lost;
   private final Deployment all;
 
   /// Whether the archive is encrypted, and the cluster version lets it keep the secrets.
   private boolean wasEscrowed;
+
+  /// When the cluster began to stop.
+  private long stoppedAt;
 
   RegionRestore(Cluster lost) {
     this.lost = lost;
@@ -66,24 +66,18 @@ final class RegionRestore {
         isMistake ? beforeMistake : all.random.nextLong(all.any(lost.everUsed).since, end.to());
     @Nullable Long seconds =
         isMistake || all.random.nextInt(3) == 0 ? lost.clock.shownAt(at) / 1_000_000 : null;
-    String summary = preview(restored, timeline, seconds);
-    if (summary.isEmpty() && seconds != null) {
-      Guarantee.HONEST.require(
-          lost.hadClockStep()
-              || at > end.from() - LAG_MAX
-              || at < lost.everUsed.getFirst().since + LAG_MAX,
-          "cannot restore",
-          lost.name(),
-          "to",
-          seconds);
+    ClientResponse preview = preview(restored, timeline, seconds);
+    if (seconds != null && hasFailed(!preview.isOk(), isDoubtful(at, end), preview)) {
       seconds = null;
-      summary = preview(restored, timeline, null);
+      preview = preview(restored, timeline, null);
     }
-    Guarantee.HONEST.require(!summary.isEmpty() || end.from() == 0, "cannot restore", lost.name());
+    boolean isRestored = !hasFailed(!preview.isOk(), end.from() == 0, preview);
     String request = request(timeline, seconds, false);
-    if (!summary.isEmpty()) {
+    if (isRestored) {
+      String summary = Calls.member(preview, "message");
       restored.calls.ok("RestoreRegion", request);
-      checkTables(restored, summary, seconds, end);
+      checkTables(
+          restored, preview, seconds, end, seconds == null ? end.from() == 0 : isDoubtful(at, end));
       if (end.from() > lost.settings.changedAt) {
         lost.settings.checkNamedIn(summary);
       }
@@ -93,7 +87,28 @@ final class RegionRestore {
       restored.resources.keys.putAll(lost.resources.keys);
       checkKeys(restored, request, end);
     }
-    resumeService(restored, summary.isEmpty() ? null : request);
+    resumeService(restored, isRestored ? request : null);
+  }
+
+  /// Whether the archive may be unable to restore the state at a time of the clients.
+  private boolean isDoubtful(long at, Period end) {
+    long shown = lost.clock.shownAt(at);
+    return at > end.from() - LAG_MAX
+        || at < lost.everUsed.getFirst().since + LAG_MAX
+        || lost.clock.isAmbiguous(shown)
+        || lost.clock.hasStepIn(new Period(at - LAG_MAX, at + LAG_MAX))
+        || lost.clock.shownAt(all.now()) - shown > CATALOGUE_HISTORY
+        || lost.powerFailures.stream().anyMatch(failure -> Math.abs(failure - at) < LAG_MAX);
+  }
+
+  /// Counts a restore, and returns whether it has failed.
+  private boolean hasFailed(boolean isFailure, boolean mayFail, ClientResponse evidence) {
+    Guarantee.HONEST.require(!isFailure || mayFail, "cannot restore", lost.name(), evidence);
+    return all.exemptIf(
+        isFailure,
+        Exemption.FAILED_REGION_RESTORE,
+        "the tables of " + lost.name(),
+        all.since(stoppedAt));
   }
 
   /// Each key of a restored user must work or be named, and an encrypted archive loses none.
@@ -114,6 +129,7 @@ final class RegionRestore {
   /// Returns the period in which the archived log must end.
   private Period stop() {
     long start = all.now();
+    stoppedAt = start;
     boolean isGraceful = all.random.nextBoolean();
     if (isGraceful) {
       lost.calls.stopRegion();
@@ -122,6 +138,8 @@ final class RegionRestore {
     lost.tables.values().forEach(CheckedTable::pause);
     all.note("stopped, gracefully: " + isGraceful);
     boolean wasCalm = all.couldArchiveSince(lost, start - LAG_MAX);
+    all.exemptIf(
+        !wasCalm, Exemption.ARCHIVE_BEHIND, "the tables of " + lost.name(), all.since(start));
     return all.since(!wasCalm ? 0 : isGraceful ? start : Math.max(0, start - LAG_MAX));
   }
 
@@ -130,8 +148,7 @@ final class RegionRestore {
         .formatted(timeline, isDryRun, seconds == null ? "" : ",'At':" + seconds);
   }
 
-  /// Returns what the operator is told, or nothing if the restore is rejected.
-  private String preview(Cluster restored, String timeline, @Nullable Long seconds) {
+  private ClientResponse preview(Cluster restored, String timeline, @Nullable Long seconds) {
     ClientResponse response =
         restored.calls.until(
             "RestoreRegion",
@@ -141,39 +158,47 @@ final class RegionRestore {
                     || (each.error().equals("ValidationException")
                         && !each.body().contains("archive cannot be used")));
     all.note(request(timeline, seconds, true) + ": " + Calls.member(response, "message"));
-    return response.isOk() ? Calls.member(response, "message") : "";
+    return response;
   }
 
-  private void checkTables(Cluster restored, String summary, @Nullable Long seconds, Period end) {
-    Optional<Long> reported =
-        AS_OF
-            .matcher(summary)
-            .results()
-            .findFirst()
-            .map(time -> Instant.parse(time.group(1)).getEpochSecond());
-    Period period = end;
-    if (seconds != null) {
-      Guarantee.EXACT.require(reported.equals(Optional.of(seconds)), "asked for", seconds, summary);
-      period = lost.clock.when(seconds * 1_000_000, all.now());
-      if (lost.hadClockStep() && summary.contains("writes before that time may be missing")) {
-        period =
-            new Period(
-                Math.min(period.from(), lost.firstClockStep - RegionClock.TOLERANCE), period.to());
-      }
-    } else if (reported.isPresent() && !lost.hadClockStep()) {
-      long since = lost.clock.when(reported.get() * 1_000_000, all.now()).from();
-      period = new Period(Math.max(since, end.from()), end.to());
+  /// Returns the period that the restored tables stand for.
+  private Period period(RestoreReport report, @Nullable Long seconds, Period end) {
+    @Nullable Long reported = report.time();
+    if (seconds == null) {
+      long since = reported == null ? 0 : lost.completeBefore(reported * 1_000_000, lost.name());
+      return new Period(Math.max(since, end.from()), end.to());
     }
+    Guarantee.EXACT.require(seconds.equals(reported), "asked for", seconds, report);
+    Period period = lost.clock.when(seconds * 1_000_000, all.now());
+    long from = Math.min(period.from(), lost.firstClockStep - RegionClock.TOLERANCE);
+    Period wider = new Period(from, period.to());
+    return all.exemptIf(
+            report.mayMissWrites() && from < period.from(),
+            Exemption.LOSS_AFTER_CLOCK_STEP,
+            lost.name(),
+            wider)
+        ? wider
+        : period;
+  }
+
+  /// @param maySkip whether the archive may be unable to restore a table
+  private void checkTables(
+      Cluster restored,
+      ClientResponse preview,
+      @Nullable Long seconds,
+      Period end,
+      boolean maySkip) {
+    RestoreReport report = preview.as(RestoreReport.class);
+    Period period = period(report, seconds, end);
     for (String name : lost.tables.keySet()) {
       @Nullable CheckedTable source = lost.tableDuring(name, period);
       if (!restored.awaitCreated(name)) {
-        Guarantee.EXACT.require(
-            source == null || summary.matches(".*skipped: .*" + name + " \\(.*"),
-            name,
-            "is missing:",
-            summary);
+        Guarantee.EXACT.require(!report.tables().contains(name), name, "is missing:", preview);
+        if (source != null) {
+          hasFailed(true, maySkip && report.skipped().containsKey(name), preview);
+        }
       } else if (source == null) {
-        checkAnyNamesake(restored, name, period);
+        lost.checkRestored(name, restored.items(name), period, restored.clock);
       } else {
         Map<String, String> items = restored.items(name);
         source.view.checkRestored(items, period, restored.clock, all.now());
@@ -184,38 +209,14 @@ final class RegionRestore {
         lost.destinations.checkRestored(source, period, restored);
         if (name.equals(Site.TABLE)) {
           Guarantee.EXACT.require(
-              seconds != null || end.from() == 0 || summary.contains("become regional"),
+              seconds != null || end.from() == 0 || preview.body().contains("become regional"),
               "no notice:",
-              summary);
+              preview);
         } else {
           restored.use(name, source.view.fork(items, restored.clock)).enableRecovery();
         }
       }
     }
-  }
-
-  /// Checks a table whose name did not belong to a single table throughout the period. It must
-  /// equal one of those that had the name then.
-  private void checkAnyNamesake(Cluster restored, String name, Period period) {
-    Map<String, String> items = restored.items(name);
-    List<Guarantee.Violation> differences = new ArrayList<>();
-    List<CheckedTable> namesakes =
-        Stream.concat(lost.abandoned.stream(), lost.everUsed.stream())
-            .filter(each -> each.name.equals(name))
-            .toList();
-    for (CheckedTable table : namesakes.reversed()) {
-      try {
-        long from = table.since < period.from() ? period.from() : 0;
-        table.view.checkRestored(items, new Period(from, period.to()), restored.clock, all.now());
-        return;
-      } catch (Guarantee.Violation e) {
-        differences.add(e);
-      }
-      if (table.since < period.from()) {
-        break;
-      }
-    }
-    throw Guarantee.EXACT.violation(name, "equals no table of that name:", differences);
   }
 
   /// Deletes some of what was restored, repeats the restore, and makes the region a replica again.

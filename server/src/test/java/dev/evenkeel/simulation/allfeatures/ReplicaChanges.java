@@ -215,6 +215,7 @@ final class ReplicaChanges {
   void pairAndRepair() {
     cluster.site.pairWith(peer.site);
     cluster.verifyReplicas();
-    cluster.definite("RepairReplicas", "{'TableName':'global','From':'%s'}".formatted(peer.name()));
+    cluster.change(
+        Site.TABLE, "RepairReplicas", "{'TableName':'global','From':'%s'}".formatted(peer.name()));
   }
 }

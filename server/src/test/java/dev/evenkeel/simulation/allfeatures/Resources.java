@@ -11,6 +11,7 @@ import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.global.Site;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.Responses;
 import java.util.List;
@@ -65,20 +66,26 @@ final class Resources {
     ClientResponse key = cluster.site.once("iam:CreateAccessKey", user);
     if (key.isOk()) {
       keys.put(id, new Credentials(xml(key).get("AccessKeyId"), "", null));
+    } else {
+      Guarantee.JOBS_END.require(
+          key.error().isEmpty() || key.isServerError(), "cannot create a key:", key);
     }
   }
 
   private void createBackup() {
     String name = all.unique(BACKUP);
     Write write = view.write(name, name, all.now());
+    String table = cluster.tables.containsKey(Cluster.ORDERS) ? Cluster.ORDERS : Site.TABLE;
+    CopyJob job = new CopyJob(cluster, Exemption.FAILED_BACKUP, table, false, null);
     ClientResponse created =
         cluster.site.once(
-            "CreateBackup", "{'TableName':'%s','BackupName':'%s'}".formatted(Cluster.ORDERS, name));
-    if (created.isOk()
-        && cluster
-            .awaitJob("DescribeBackup", backup(Calls.member(created, "BackupArn")), "\"CREATING\"")
-            .body()
-            .contains("\"AVAILABLE\"")) {
+            "CreateBackup", "{'TableName':'%s','BackupName':'%s'}".formatted(table, name));
+    ClientResponse end =
+        created.isOk()
+            ? cluster.awaitJob(
+                "DescribeBackup", backup(Calls.member(created, "BackupArn")), "\"CREATING\"")
+            : created;
+    if (job.hasSucceeded(end.body().contains("\"AVAILABLE\""), end)) {
       write.acknowledge(all.now());
     }
   }

@@ -276,9 +276,18 @@ public final class Calls {
 
   /// Returns the pages of each shard of a stream, with parent shards first.
   public Map<String, List<ClientResponse>> readShards(String arn) {
+    awaitSplits();
     // The catalogue records a split and its new shards only shortly after the split happens.
-    until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
     sleep(2 * SECOND);
+    return readListedShards(arn);
+  }
+
+  public void awaitSplits() {
+    until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
+  }
+
+  /// Like [#readShards], but can miss the shards of a recent split.
+  public Map<String, List<ClientResponse>> readListedShards(String arn) {
     Map<String, List<ClientResponse>> found = new LinkedHashMap<>();
     for (String shard : Shards.inOrder(describeStream(arn))) {
       String request =

@@ -18,6 +18,8 @@ public final class InterruptedRollout extends SimulatedRollout {
   /// The operator aborts the rollout after this many restarts.
   private final int abortsAfter;
 
+  private boolean hasEndedAsAsked;
+
   public InterruptedRollout(Calls calls, RandomGenerator random) {
     super(calls);
     this.random = random;
@@ -41,12 +43,18 @@ public final class InterruptedRollout extends SimulatedRollout {
             .map(member -> version(node(member.url())))
             .as("%s", log)
             .containsOnly(end.phase() == Progress.Phase.COMPLETE ? NEW : OLD);
+        hasEndedAsAsked = end.phase() == Progress.Phase.COMPLETE || restarts.size() >= abortsAfter;
         return end.phase() + " " + end.reason();
       } catch (RolloutException e) {
         Guarantee.JOBS_END.require(calls.simulator.nowNanos() < deadline, e, log);
         calls.sleep(Calls.SECOND);
       }
     }
+  }
+
+  /// Whether the rollout has completed, or the operator has aborted it.
+  public boolean hasEndedAsAsked() {
+    return hasEndedAsAsked;
   }
 
   /// Another node can crash just after the rollout has checked it.

@@ -34,8 +34,7 @@ public final class World {
   public static final LogOptions LOG =
       new LogOptions("log", 4 << 20, 4 << 20, 3 << 20, 8 << 20, 4 << 20, 2, Duration.ofMillis(100));
 
-  private static final GlobalTables.Timing TIMING =
-      new GlobalTables.Timing(Duration.ofMillis(500), Duration.ofSeconds(4));
+  private static final Duration REPORT_INTERVAL = Duration.ofMillis(500);
 
   /// Small pages, so that every pass has several.
   private static final SendOptions SENDING =
@@ -55,6 +54,9 @@ public final class World {
   private Predicate<Delivery> records = _ -> false;
   private Predicate<Delivery> drops = _ -> false;
   private boolean isUnreliable;
+
+  /// The time between two comparisons of the replicas. Takes effect when a node next starts.
+  public Duration verifyInterval = Duration.ofSeconds(4);
 
   /// A request on its way to a region.
   @SuppressWarnings("ArrayRecordComponent")
@@ -91,7 +93,7 @@ public final class World {
         new GlobalWiring.Options(
             (to, operation, body) ->
                 call(environment, new Delivery(region.name(), to, operation, body)),
-            TIMING,
+            new GlobalTables.Timing(REPORT_INTERVAL, verifyInterval),
             SENDING,
             null));
     return new Site(calls);
