@@ -41,3 +41,10 @@ test('a list and a set keep their elements when converted into each other', () =
   assert.deepEqual(converted({ NS: ['1', '2'] }, 'L'), { L: [{ N: '1' }, { N: '2' }] });
   assert.deepEqual(converted({ L: [{ S: 'a' }] }, 'SS'), { SS: ['a'] });
 });
+
+test('a change of type keeps the value where it can', () => {
+  assert.deepEqual(converted({ S: 'True' }, 'BOOL'), { BOOL: true });
+  assert.deepEqual(converted({ S: 'a' }, 'SS'), { SS: ['a'] });
+  assert.deepEqual(converted({ N: '1' }, 'L'), { L: [{ N: '1' }] });
+  assert.deepEqual(converted({ S: '' }, 'SS'), { SS: [] });
+});

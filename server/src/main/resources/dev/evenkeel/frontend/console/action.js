@@ -81,7 +81,7 @@ function Action({ plan, onClose, onDone }) {
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     if (isReady) {
-      work.run(() => plan.perform(values).then(onDone));
+      work.write(() => plan.perform(values).then(onDone));
     }
   };
   return html`<${Dialog} title=${plan.title} onClose=${onClose}><form onSubmit=${submit}>

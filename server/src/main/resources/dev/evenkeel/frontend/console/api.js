@@ -20,8 +20,20 @@ export class ServiceError extends Error {
     super(message || type);
     this.type = type;
     this.members = members;
+    /** Whether the request was a change whose outcome is unknown. */
+    this.mayHaveApplied = false;
   }
 }
+
+/** The errors that do not say whether a request has taken effect. */
+const UNKNOWN_OUTCOMES = ['InternalServerError', 'NoAnswer', 'HTTP 500', 'HTTP 502', 'HTTP 504'];
+
+/**
+ * A link can run a SELECT without a question, so this skips only comments whose end is beyond doubt.
+ *
+ * @param {string} statement
+ */
+export const isSelect = (statement) => /^(\s|--[^\r\n]*\n|\/\*[^*/]*\*\/)*select/i.test(statement);
 
 /** Listeners to notify when the session is no longer valid. */
 const signedOut = new Set();
@@ -41,10 +53,15 @@ export function onSignedOut(listener) {
  * @returns {Promise<any>} the response body
  */
 export async function call(operation, body, signal) {
-  if (!/^(Describe|List|Get|Query|Scan)/.test(operation)) {
-    await requireShownTable(signal);
+  const request = () => post('api', JSON.stringify(body), signal, target(operation));
+  if (/^(Describe|List|Get|Query|Scan|Search)/.test(operation) || ('Statement' in body && isSelect(`${body.Statement}`))) {
+    return request();
   }
-  return post('api', JSON.stringify(body), signal, target(operation));
+  await requireShownTable(signal);
+  return request().catch((error) => {
+    error.mayHaveApplied = UNKNOWN_OUTCOMES.includes(error.type);
+    throw error;
+  });
 }
 
 /** @type {{ name: string, id: string, checkedMillis: number } | undefined} */
@@ -161,7 +178,11 @@ export async function signIn(id, secret) {
 
 /** @returns {Promise<Session>} */
 export async function signOut() {
-  return (await send('session', { method: 'DELETE' })).json();
+  const answer = await send('session', { method: 'DELETE' });
+  if (!answer.ok) {
+    throw new ServiceError(`HTTP ${answer.status}`, (await membersOf(answer)).message ?? '');
+  }
+  return answer.json();
 }
 
 /**

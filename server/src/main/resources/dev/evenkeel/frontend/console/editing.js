@@ -16,6 +16,12 @@ export function converted(value, type) {
   if (typeof content === 'string' && ['S', 'N', 'B'].includes(type)) {
     return { [type]: content };
   }
+  if (type === 'BOOL' && /^(true|false)$/i.test(value.S?.trim() ?? '')) {
+    return { BOOL: value.S.trim().toLowerCase() === 'true' };
+  }
+  if (typeof content === 'string' && content !== '' && (type === 'L' || isSet(EMPTY[type]))) {
+    return collection(type, [value]);
+  }
   const elements = value.L || isSet(value) ? elementsOf(value) : undefined;
   if (elements && (type === 'L' || (isSet(EMPTY[type]) && elements.every((each) => typeOf(each) === type[0])))) {
     return collection(type, elements);

@@ -4,7 +4,7 @@ import { html, useState } from './vendor/preact.js';
 import { call, patiently } from './api.js';
 import { count } from './format.js';
 import { Dialog, Problem, Question, useWork } from './parts.js';
-import { linkTo } from './route.js';
+import { linkTo, useUnsaved } from './route.js';
 import { writeAll } from './writing.js';
 
 /** @typedef {import('./schema.js').Schema} Schema */
@@ -80,6 +80,7 @@ async function requireAllowed({ TableName, TableId }, signal) {
 export function Empty({ schema, onClose, onDone }) {
   const { table, description } = schema;
   const work = useWork();
+  useUnsaved(work.busy, 'Stop emptying the table? Items may remain in it.');
   const [deleted, setDeleted] = useState(/** @type {number | undefined} */ (undefined));
   if (description.DeletionProtectionEnabled) {
     return html`<${Dialog} title="This table is protected" onClose=${onClose}>
@@ -89,7 +90,7 @@ export function Empty({ schema, onClose, onDone }) {
   }
   const start = async () => {
     setDeleted(0);
-    work.run((signal) => {
+    work.write((signal) => {
       // When one request fails, the concurrent ones must stop too.
       const end = new AbortController();
       return deleteAll(schema, setDeleted, AbortSignal.any([signal, end.signal])).finally(() => end.abort());

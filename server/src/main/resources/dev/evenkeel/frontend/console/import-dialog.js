@@ -6,6 +6,7 @@ import { consoleCall } from './api.js';
 import { amount, count } from './format.js';
 import { Grid } from './grid.js';
 import { Choice, Dialog, Input, Message, Problem, useWork } from './parts.js';
+import { useUnsaved } from './route.js';
 import { dictionary } from './values.js';
 import { writeAll } from './writing.js';
 
@@ -55,6 +56,7 @@ export function Import({ schema, onClose, onDone }) {
   const [doubtful, setDoubtful] = useState('');
   const reading = useWork();
   const writing = useWork();
+  useUnsaved(writing.busy, 'Stop the import? The items that are already written stay.');
   const [progress, setProgress] = useState(/** @type {{ done: number, rejections: Rejection[] } | null} */ (null));
   const parse = (/** @type {File | undefined} */ chosen, /** @type {Options} */ wanted) => {
     setFile(chosen);
@@ -79,7 +81,7 @@ export function Import({ schema, onClose, onDone }) {
     /** @type {Rejection[]} */
     const rejections = [];
     setProgress({ done: 0, rejections });
-    writing.run((signal) => writeAll(schema.table,
+    writing.write((signal) => writeAll(schema.table,
       parsed.items.map((/** @type {any} */ each) => ({ PutRequest: { Item: each.item } })), {
         signal,
         onProgress: (done) => setProgress({ done, rejections }),

@@ -1,7 +1,7 @@
 // Shows and edits one item as a form, as plain JSON or as DynamoDB JSON.
 
 import { html, useMemo, useState } from './vendor/preact.js';
-import { call } from './api.js';
+import { ServiceError, call } from './api.js';
 import { Fields } from './fields.js';
 import { itemOf, itemText } from './json.js';
 import { Dialog, Problem, Question, useWork } from './parts.js';
@@ -74,13 +74,16 @@ function Editor({ schema, may, item, old, onClose, onSaved, onDuplicate }) {
   });
   const save = (/** @type {Event} */ event) => {
     event.preventDefault();
-    if (maySave && !work.busy) {
-      read((now) => work.run(() => (old ? update(schema, item, now) : create(schema, now)).then(onSaved)));
+    if (maySave) {
+      read((now) => work.write(() => (old ? update(schema, item, now) : create(schema, now)).then(onSaved)));
     }
   };
   const saveOnShortcut = (/** @type {KeyboardEvent} */ event) =>
     event.key === 'Enter' && (event.ctrlKey || event.metaKey) && save(event);
-  const close = () => (hasChanges ? setClosing(true) : onClose());
+  // After an unknown outcome, the list of items must be read again.
+  const isInDoubt = work.error instanceof ServiceError && work.error.mayHaveApplied;
+  const leave = isInDoubt ? onSaved : onClose;
+  const close = () => (hasChanges ? setClosing(true) : leave());
   return html`<${Dialog} wide title=${old ? maySave ? 'Edit item' : 'Item' : 'Create item'} onClose=${close}>
     <form onSubmit=${save} class="item" onKeyDown=${saveOnShortcut}>
       <div class="tabs" role="group" aria-label="View">${FORMS.map(([each, label]) =>
@@ -102,5 +105,5 @@ function Editor({ schema, may, item, old, onClose, onSaved, onDuplicate }) {
     </form>
   </${Dialog}>
   ${isClosing && html`<${Question} title="Discard your changes?" action="Discard" onClose=${() => setClosing(false)}
-    onConfirm=${onClose}><p>The item has not been saved.</p></${Question}>`}`;
+    onConfirm=${leave}><p>${isInDoubt ? 'It is unknown whether the item was saved.' : 'The item has not been saved.'}</p></${Question}>`}`;
 }

@@ -1,6 +1,6 @@
 // The Items tab: the query or scan form, one page of results, and the actions on items.
 
-import { html, useEffect, useMemo, useRef, useState } from './vendor/preact.js';
+import { html, useLayoutEffect, useMemo, useState } from './vendor/preact.js';
 import { Code } from './code-dialog.js';
 import { columnsOf, visibleColumns } from './columns.js';
 import { Empty } from './empty-dialog.js';
@@ -9,7 +9,7 @@ import { count } from './format.js';
 import { Grid } from './grid.js';
 import { Import } from './import-dialog.js';
 import { ItemDialog } from './item-dialog.js';
-import { Dialog, Problem, Question, usePage, useWork } from './parts.js';
+import { Dialog, Problem, Question, useDraft, usePage, useWork } from './parts.js';
 import { go } from './route.js';
 import { keyOf } from './schema.js';
 import { readPage } from './reader.js';
@@ -27,15 +27,18 @@ import { writeAll } from './writing.js';
 
 const PAGE_SIZE = 50;
 
+/** The number of earlier pages whose start keys the URL keeps. */
+const BEFORE_MAX = 20;
+
 /** @type {Item[]} */
 const NO_ITEMS = [];
 
 /**
- * The URL holds the submitted search, the start key of the current page and the layout. Without a search, the tab
- * scans one page.
+ * The URL holds the submitted search, the start keys of the current and the previous pages, and the layout. Without a
+ * search, the tab scans one page.
  *
- * @param {{ schema: Schema, may: May, query: { search?: Search, after?: Item, size?: number, layout?: Layout },
- *   onChanged: () => void }} props
+ * @param {{ schema: Schema, may: May, onChanged: () => void,
+ *   query: { search?: Search, after?: Item, before?: (Item | null)[], size?: number, layout?: Layout } }} props
  */
 export function Items({ schema, may, query, onChanged }) {
   const search = useMemo(() => ({ ...EVERYTHING, ...(query.search ?? { scan: true }) }), [query.search]);
@@ -46,8 +49,10 @@ export function Items({ schema, may, query, onChanged }) {
   const [sofar, setSofar] = useState(/** @type {Page | undefined} */ (undefined));
   const [chosen, setChosen] = useState(/** @type {Set<Item>} */ (new Set()));
   const [dialog, setDialog] = useState(/** @type {Subject | undefined} */ (undefined));
-  // Start keys of the previous pages. A page that was opened from a link has none.
-  const before = useRef(/** @type {(Item | undefined)[]} */ ([]));
+  const [draft, setDraft] = useDraft(search);
+  // The rows do not match an edited form, so nothing may act on them in bulk.
+  const isEdited = JSON.stringify(draft) !== JSON.stringify(search);
+  const before = query.before ?? [];
 
   const read = () => {
     setChosen(new Set());
@@ -55,16 +60,16 @@ export function Items({ schema, may, query, onChanged }) {
     reading.run((signal) => readPage(schema, requestOf(schema, search),
       { size: pageSize, after: query.after, signal, progress: setSofar }));
   };
-  useEffect(() => {
+  useLayoutEffect(() => {
+    setDialog(undefined);
     reading.show(undefined);
     read();
   }, [schema.table, JSON.stringify([search, query.after, pageSize])]);
 
   const page = /** @type {Page | undefined} */ (reading.busy ? sofar ?? reading.result : reading.result ?? sofar);
-  const show = (/** @type {Item | undefined} */ after) =>
-    go(['table', schema.table, 'items'], { ...query, after });
+  const show = (/** @type {Item | undefined} */ after, /** @type {(Item | null)[]} */ earlier) =>
+    go(['table', schema.table, 'items'], { ...query, after, before: earlier.length > 0 ? earlier : undefined });
   const submit = (/** @type {Search} */ wanted, /** @type {number} */ size) => {
-    before.current = [];
     const same = JSON.stringify(wanted) === JSON.stringify(search) && size === pageSize && !query.after;
     if (same) {
       read();
@@ -73,10 +78,7 @@ export function Items({ schema, may, query, onChanged }) {
         { search: wanted, size: size === PAGE_SIZE ? undefined : size, layout: query.layout });
     }
   };
-  const forward = () => {
-    before.current.push(query.after);
-    show(page?.next);
-  };
+  const forward = () => show(page?.next, [...before, query.after ?? null].slice(-BEFORE_MAX));
   const done = () => {
     setDialog(undefined);
     onChanged();
@@ -86,15 +88,15 @@ export function Items({ schema, may, query, onChanged }) {
   const selected = items.filter((item) => chosen.has(item));
 
   return html`
-    <${SearchForm} schema=${schema} search=${search} size=${pageSize} shown=${items} onSubmit=${submit} />
-    <${Toolbar} may=${may} page=${page} selected=${selected} onDialog=${setDialog} />
+    <${SearchForm} schema=${schema} draft=${draft} size=${pageSize} shown=${items} onDraft=${setDraft} onSubmit=${submit} />
+    <${Toolbar} may=${may} page=${page} selected=${selected} isEdited=${isEdited} onDialog=${setDialog} />
     <${Problem} error=${reading.error} />
     ${page && html`
       <${Grid} items=${page.items} keys=${schema.keys} layout=${layout} onLayout=${setLayout} chosen=${chosen}
         onChoose=${setChosen} onOpen=${(/** @type {Item} */ item) => setDialog({ item, old: true })} />
       <div class="pager">
-        <button type="button" disabled=${before.current.length === 0 || reading.busy}
-          onClick=${() => show(before.current.pop())}>← Previous</button>
+        <button type="button" disabled=${before.length === 0 || reading.busy}
+          onClick=${() => show(before.at(-1) ?? undefined, before.slice(0, -1))}>← Previous</button>
         <button type="button" disabled=${!page.next || reading.busy} onClick=${forward}>Next →</button>
         <${Reading} page=${page} busy=${reading.busy} />
         ${reading.busy && html`<button type="button" onClick=${reading.stop}>Stop</button>`}
@@ -120,8 +122,11 @@ export function Items({ schema, may, query, onChanged }) {
  * @property {boolean} [columns]
  */
 
-/** @param {{ may: May, page: Page | undefined, selected: Item[], onDialog: (dialog: Subject) => void }} props */
-function Toolbar({ may, page, selected, onDialog }) {
+/**
+ * @param {{ may: May, page: Page | undefined, selected: Item[], isEdited: boolean,
+ *   onDialog: (dialog: Subject) => void }} props
+ */
+function Toolbar({ may, page, selected, isEdited, onDialog }) {
   const some = selected.length > 0;
   const button = (/** @type {string} */ label, /** @type {Subject} */ dialog, disabled = false, danger = false) =>
     html`<button type="button" class=${danger ? 'danger' : ''} disabled=${disabled}
@@ -129,13 +134,15 @@ function Toolbar({ may, page, selected, onDialog }) {
   return html`<div class="toolbar" role="toolbar" aria-label="Items">
     ${may('PutItem') && button('Create item', { item: {} })}
     ${may('BatchWriteItem') && button('Import…', { import: true })}
-    ${button(some ? `Export ${selected.length}…` : 'Export…', { export: selected }, !page?.items.length)}
+    ${button(some ? `Export ${selected.length}…` : 'Export…', { export: selected }, isEdited || !page?.items.length)}
     ${button('Columns…', { columns: true }, !page?.items.length)}
-    ${button('Code sample', { code: true })}
-    ${some && may('BatchWriteItem') && button(`Delete ${selected.length}…`, { remove: selected }, false, true)}
+    ${button('Code sample', { code: true }, isEdited || !page)}
+    ${some && may('BatchWriteItem') && button(`Delete ${selected.length}…`, { remove: selected }, isEdited, true)}
     <span class="space"></span>
     ${may('BatchWriteItem') && button('Empty table…', { empty: true }, false, true)}
-  </div>`;
+  </div>
+  ${isEdited && page && html`<p class="not-known" role="status">These rows are from before you changed the form.
+    Run the query or scan to apply it.</p>`}`;
 }
 
 /**

@@ -46,6 +46,15 @@ function Browser() {
     load();
     return api.onSignedOut(load);
   }, []);
+  const leaving = useWork();
+  const signOut = () => leaving.write(async () => session.show(await api.signOut()));
+  if (leaving.busy || leaving.error) {
+    return html`<main class="lonely">${leaving.busy ? html`<p class="muted" role="status">Signing out…</p>`
+      : html`<div class="card"><h1>You are still signed in</h1>
+        <p>The server has not ended your session, so anyone who uses this browser can return to it.</p>
+        <${Problem} error=${leaving.error} />
+        <div class="actions"><button type="button" class="primary" onClick=${signOut}>Sign out</button></div></div>`}</main>`;
+  }
   const known = /** @type {Session | undefined} */ (session.result);
   if (!known) {
     return html`<main class="lonely">
@@ -54,11 +63,11 @@ function Browser() {
   }
   return known.keys && !known.user
     ? html`<${SignIn} session=${known} onSignedIn=${session.show} />`
-    : html`<${Shell} session=${known} onSignedOut=${session.show} />`;
+    : html`<${Shell} session=${known} onSignOut=${signOut} />`;
 }
 
-/** @param {{ session: Session, onSignedOut: (session: Session) => void }} props */
-function Shell({ session, onSignedOut }) {
+/** @param {{ session: Session, onSignOut: () => void }} props */
+function Shell({ session, onSignOut }) {
   const route = useRoute();
   const tables = usePoll((signal) =>
     api.listAll('ListTables', {}, 'LastEvaluatedTableName', 'ExclusiveStartTableName', 'TableNames', signal), 0, []);
@@ -88,7 +97,7 @@ function Shell({ session, onSignedOut }) {
       <span class="space"></span>
       <${Theme} />
       ${session.user && html`<button type="button" class="quiet" title=${`Signed in as ${session.user}`}
-        onClick=${async () => onSignedOut(await api.signOut())}>Sign out</button>`}
+        onClick=${onSignOut}>Sign out</button>`}
     </header>
     <div class="frame">
       <nav id="sidebar" class=${open ? 'open' : ''} aria-label="Main">

@@ -1,6 +1,6 @@
 // Components and hooks that several views share.
 
-import { html, useCallback, useEffect, useLayoutEffect, useRef, useState } from './vendor/preact.js';
+import { html, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from './vendor/preact.js';
 import { amount, capitalized, moment } from './format.js';
 
 /**
@@ -12,6 +12,8 @@ import { amount, capitalized, moment } from './format.js';
  * @property {Error | undefined} error
  * @property {T | undefined} result
  * @property {(work: (signal: AbortSignal) => Promise<T>) => Promise<void>} run aborts any previous task first
+ * @property {(work: (signal: AbortSignal) => Promise<T>) => Promise<void>} write like `run`, for a change. Aborting a
+ *   request does not undo it, so this does nothing while the previous change is in progress.
  * @property {() => void} stop
  * @property {(result: T | undefined) => void} show replaces the result
  */
@@ -41,9 +43,17 @@ export function useWork() {
       }
     }
   }, []);
+  const isWriting = useRef(false);
+  const write = useCallback(async (/** @type {(signal: AbortSignal) => Promise<T>} */ work) => {
+    if (!isWriting.current) {
+      isWriting.current = true;
+      await run(work);
+      isWriting.current = false;
+    }
+  }, []);
   const show = useCallback((/** @type {T | undefined} */ result) =>
     setState((before) => ({ ...before, result })), []);
-  return { busy: state.busy, error: state.error, result: state.result, run, stop, show };
+  return { busy: state.busy, error: state.error, result: state.result, run, write, stop, show };
 }
 
 /**
@@ -56,8 +66,10 @@ export function useWork() {
  */
 export function useDraft(start) {
   const key = JSON.stringify(start);
-  const [draft, setDraft] = useState({ key, value: start });
-  return [draft.key === key ? draft.value : start, (value) => setDraft({ key, value })];
+  // A draft must not come back when an earlier value returns, as it does with the Back button.
+  const visit = useMemo(() => ({}), [key]);
+  const [draft, setDraft] = useState({ visit, value: start });
+  return [draft.visit === visit ? draft.value : start, (value) => setDraft({ visit, value })];
 }
 
 /** Shows an error with the service's own message. @param {{ error: Error | undefined }} props */
@@ -65,9 +77,10 @@ export function Problem({ error }) {
   if (!error) {
     return null;
   }
-  const type = /** @type {any} */ (error).type;
+  const { type, mayHaveApplied } = /** @type {any} */ (error);
   return html`<p class="problem" role="alert">
-    ${type && html`<strong>${type}</strong>`} ${error.message}</p>`;
+    ${type && html`<strong>${type}</strong>`} ${error.message}${
+    mayHaveApplied && ' The change may have been applied; check before you repeat it.'}</p>`;
 }
 
 /**
@@ -115,8 +128,8 @@ export function Question({ title, action, confirm, onClose, onConfirm, children 
   const ready = confirm === undefined || typed === confirm;
   const act = (/** @type {Event} */ event) => {
     event.preventDefault();
-    if (ready && !work.busy) {
-      work.run(onConfirm);
+    if (ready) {
+      work.write(onConfirm);
     }
   };
   return html`<${Dialog} title=${title} onClose=${onClose}>

@@ -30,5 +30,7 @@ export const hasTestControls = async (signal) =>
 
 /** @param {string} [table] absent for actions on the cluster @returns {May} */
 export function usePermissions(table) {
-  return usePoll((signal) => permissionsOn(table, signal), 30_000, [table]).result ?? (() => false);
+  // A failed poll must not remove the Save button from an open editor.
+  return usePoll((signal, previous) => permissionsOn(table, signal).catch((error) => previous ?? Promise.reject(error)),
+    30_000, [table]).result ?? (() => false);
 }

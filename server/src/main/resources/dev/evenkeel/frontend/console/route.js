@@ -51,20 +51,20 @@ export function go(path, query) {
   location.hash = linkTo(path, query);
 }
 
-/** The number of editors that have unsaved changes. */
-let unsaved = 0;
+/** The question of each view that has unsaved changes or unfinished work. @type {string[]} */
+const questions = [];
 
-/** Asks before the user leaves the view or the page. @param {boolean} hasChanges */
-export function useUnsaved(hasChanges) {
+/** Asks before the user leaves the view or the page. @param {boolean} hasChanges @param {string} [question] */
+export function useUnsaved(hasChanges, question = 'Discard your changes?') {
   useLayoutEffect(() => {
     if (!hasChanges) {
       return undefined;
     }
     const ask = (/** @type {Event} */ event) => event.preventDefault();
-    unsaved++;
+    questions.push(question);
     addEventListener('beforeunload', ask);
     return () => {
-      unsaved--;
+      questions.splice(questions.indexOf(question), 1);
       removeEventListener('beforeunload', ask);
     };
   }, [hasChanges]);
@@ -75,7 +75,7 @@ export function useRoute() {
   const [route, setRoute] = useState(current);
   useLayoutEffect(() => {
     const follow = (/** @type {HashChangeEvent} */ event) => {
-      if (unsaved === 0 || confirm('Discard your changes?')) {
+      if (questions.length === 0 || confirm(questions[0])) {
         setRoute(current());
       } else {
         history.pushState(null, '', event.oldURL);

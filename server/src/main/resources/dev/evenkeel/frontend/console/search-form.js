@@ -39,12 +39,11 @@ function useAttributes({ table, types }, shown, isNeeded) {
 }
 
 /**
- * @param {{ schema: Schema, search: Search, size: number, shown: Item[],
+ * @param {{ schema: Schema, draft: Search, size: number, shown: Item[], onDraft: (draft: Search) => void,
  *   onSubmit: (search: Search, size: number) => void }} props `shown` is the current page of results
  */
-export function SearchForm({ schema, search, size, shown, onSubmit }) {
-  const [draft, setDraft] = useDraft(search);
-  const [pageSize, setPageSize] = useState(String(size));
+export function SearchForm({ schema, draft, size, shown, onDraft: setDraft, onSubmit }) {
+  const [pageSize, setPageSize] = useDraft(String(size));
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const change = (/** @type {Partial<Search>} */ part) => setDraft({ ...draft, ...part });
   const source = sourceOf(schema, draft.index);
@@ -64,6 +63,7 @@ export function SearchForm({ schema, search, size, shown, onSubmit }) {
   };
   const sources = dictionary(schema.sources.map((each) =>
     [each.name, each.name === '' ? 'Table' : `${each.name}${each.ready ? '' : ' (not active)'}`]));
+  sources[draft.index] ??= `${draft.index} (not found)`;
   return html`<form class="search card" onSubmit=${submit} aria-label="Search">
     <div class="line">
       <fieldset class="switch"><legend class="sr">Operation</legend>
@@ -71,7 +71,7 @@ export function SearchForm({ schema, search, size, shown, onSubmit }) {
           <input type="radio" name="how" checked=${draft.scan === (label === 'Scan')}
             onChange=${() => change({ scan: label === 'Scan' })} /><span>${label}</span></label>`)}
       </fieldset>
-      ${schema.sources.length > 1 && html`<${Choice} label="Table or index" options=${sources} value=${draft.index}
+      ${Object.keys(sources).length > 1 && html`<${Choice} label="Table or index" options=${sources} value=${draft.index}
         onChange=${(/** @type {string} */ index) => change({ index, keys: [] })} />`}
       <${Choice} label="Items per page" options=${SIZES} value=${pageSize} onChange=${setPageSize} />
       ${!draft.scan && source.range.length > 0 && html`<label class="check"><input type="checkbox"

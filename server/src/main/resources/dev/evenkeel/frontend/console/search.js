@@ -136,6 +136,9 @@ function condition(term, path, placeholders) {
  */
 export function requestOf(schema, search) {
   const source = sourceOf(schema, search.index);
+  if (source.name !== search.index) {
+    throw new Incomplete(`The table has no index ${search.index}. It may have been deleted.`);
+  }
   const placeholders = new Placeholders();
   /** @type {Record<string, any>} */
   const body = { TableName: schema.table };

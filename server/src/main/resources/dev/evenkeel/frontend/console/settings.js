@@ -61,7 +61,7 @@ export function Switch({ title, text, warning, on, mayChange, onSwitch, children
     <p class="muted">${text}</p>
     <${Problem} error=${work.error} />
     <div class="toolbar">${children}${mayChange && html`<button type="button" class="small" disabled=${work.busy}
-      onClick=${() => (on ? setAsking(true) : work.run(() => onSwitch(true)))}>${on ? 'Turn off…' : 'Turn on'}</button>`}</div>
+      onClick=${() => (on ? setAsking(true) : work.write(() => onSwitch(true)))}>${on ? 'Turn off…' : 'Turn on'}</button>`}</div>
     ${isAsking && html`<${Question} title=${`Turn off ${title.toLowerCase()}?`} action="Turn off" onClose=${close}
       onConfirm=${() => onSwitch(false).then(close)}><p>${warning}</p></${Question}>`}
   </${Card}>`;

@@ -16,7 +16,7 @@ export function SignIn({ session, onSignedIn }) {
   const isOpen = location.protocol === 'http:' && !LOCAL.test(location.hostname);
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    work.run(async () => onSignedIn(await signIn(id.trim(), secret.trim())));
+    work.write(async () => onSignedIn(await signIn(id.trim(), secret.trim())));
   };
   return html`<main class="lonely">
     <form class="card" onSubmit=${submit}>

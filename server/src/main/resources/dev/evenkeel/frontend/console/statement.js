@@ -1,7 +1,7 @@
 // The PartiQL editor: a statement, its result and its consumed capacity.
 
 import { html, useEffect, useState } from './vendor/preact.js';
-import { call, patiently } from './api.js';
+import { call, isSelect, patiently } from './api.js';
 import { Grid } from './grid.js';
 import { count } from './format.js';
 import { Problem, Question, useDraft, useWork } from './parts.js';
@@ -20,9 +20,6 @@ const PAGE_SIZE = 100;
  * @property {string} [next] the token for the items after those
  * @property {number} capacity the capacity units that this page consumed
  */
-
-/** @param {string} statement */
-const isSelect = (statement) => /^\s*select/i.test(statement);
 
 /** @param {string} statement may start with comments */
 const isDelete = (statement) => /^\s*delete/i.test(statement.replaceAll(/--[^\n]*|\/\*.*?\*\//gs, ' '));
@@ -56,19 +53,29 @@ export function Statement({ query }) {
   const work = useWork();
   const [layout, setLayout] = useState({});
   const [isAsking, setAsking] = useState(false);
+  const [isWrite, setWrite] = useState(false);
+  const isWriting = isWrite && work.busy;
   const run = (/** @type {string} */ statement, /** @type {Answer | undefined} */ before) => {
     work.show(undefined);
+    setWrite(!isSelect(statement));
     // A write has no partial result. A stopped read keeps its last one, from which it can continue.
-    return work.run((signal) => readPage(statement, before, signal, (page) => page.next && work.show(page)));
+    return (isSelect(statement) ? work.run : work.write)((signal) =>
+      readPage(statement, before, signal, (page) => page.next && work.show(page)));
   };
   // Run a statement from a link automatically only if it is read-only.
   useEffect(() => {
     if (isSelect(query.statement ?? '')) {
       run(query.statement ?? '', undefined);
+    } else if (!isWriting) {
+      work.stop();
+      work.show(undefined);
     }
   }, [query.statement]);
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
+    if (isWriting) {
+      return;
+    }
     if (isSelect(text) && text !== query.statement) {
       go(['sql'], { statement: text });
     } else if (isDelete(text)) {
@@ -90,7 +97,7 @@ export function Statement({ query }) {
       <label>Statement<textarea class="code" rows="5" value=${text} spellcheck=${false} onKeyDown=${keyed}
         placeholder=${"SELECT * FROM \"places\" WHERE country = 'PT'"}
         onInput=${(/** @type {any} */ event) => setText(event.target.value)}></textarea></label>
-      <div class="line"><button class="primary" disabled=${work.busy}>Run</button>
+      <div class="line"><button class="primary" disabled=${work.busy}>${isWriting ? 'Running…' : 'Run'}</button>
         <span class="muted">Press Ctrl+Enter to run. A SELECT without a partition key condition scans the whole table.</span></div>
     </form>
     <${Problem} error=${work.error} />

@@ -28,9 +28,12 @@ export function Stream({ schema }) {
   const [from, setFrom] = useState('LATEST');
   const [records, setRecords] = useState(/** @type {any[]} */ ([]));
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
-  const [paused, setPaused] = useState(false);
+  // A pause only freezes the list. Reading continues, because a new iterator would miss or repeat records.
+  const [frozen, setFrozen] = useState(/** @type {any[] | undefined} */ (undefined));
+  const paused = frozen !== undefined;
+  const shown = frozen ?? records;
   useEffect(() => {
-    if (!isOn || paused) {
+    if (!isOn) {
       return undefined;
     }
     const end = new AbortController();
@@ -42,24 +45,25 @@ export function Stream({ schema }) {
       }
     });
     return () => end.abort();
-  }, [stream, isOn, from, paused]);
+  }, [stream, isOn, from]);
   if (!isOn) {
     return html`<p class="empty">This table has no stream. Turn it on in the table's
       <a href=${linkTo(['table', schema.table, 'settings'])}>settings</a>.</p>`;
   }
   const begin = (/** @type {string} */ value) => {
     setRecords([]);
+    setFrozen(undefined);
     setFrom(value);
   };
   return html`
     <div class="toolbar">
       <${Choice} label="Starting position" options=${BEGINNINGS} value=${from} onChange=${begin} />
-      <button type="button" aria-pressed=${paused} onClick=${() => setPaused(!paused)}>${paused ? 'Resume' : 'Pause'}</button>
+      <button type="button" aria-pressed=${paused} onClick=${() => setFrozen(paused ? undefined : records)}>${paused ? 'Resume' : 'Pause'}</button>
       <span class="muted" role="status">${records.length === 0 && !paused ? 'Waiting for changes…'
-        : count(records.length, 'record')}</span>
+        : count(shown.length, 'record')}</span>
     </div>
     <${Problem} error=${error} />
-    <ol class="records">${records.map((record) => html`<${Change} key=${record.eventID} keys=${schema.keys} record=${record} />`)}</ol>`;
+    <ol class="records">${shown.map((record) => html`<${Change} key=${record.eventID} keys=${schema.keys} record=${record} />`)}</ol>`;
 }
 
 /**

@@ -10,7 +10,7 @@ import { go } from './route.js';
 export const KEY_TYPES = { S: 'String', N: 'Number', B: 'Binary' };
 
 /** @typedef {import('./capacity.js').Units} Units */
-/** @typedef {{ name: string, type: string }} Key */
+/** @typedef {{ name: string, type: string, ownType?: string }} Key `ownType` applies unless another key has the name */
 
 /** Builds the key schema and attribute definitions of a table or index. @param {Key} hash @param {Key} range */
 export function keyMembers(hash, range) {
@@ -97,7 +97,7 @@ export function TableForm({ onTables }) {
   const work = useWork();
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    work.run(async () => {
+    work.write(async () => {
       await call('CreateTable', requestOf(draft));
       onTables();
       go(['table', draft.name]);
@@ -133,10 +133,18 @@ export function TableForm({ onTables }) {
 /** @param {{ draft: Draft, at: number, onChange: (changed: Partial<Index>) => void, onRemove: () => void }} props */
 function IndexInputs({ draft, at, onChange, onRemove }) {
   const index = draft.indexes[at];
-  /** An attribute that is already a key keeps its type. @param {'hash' | 'range'} member @param {string} label */
+  /** An attribute that is already a key keeps its type. @param {Key} before @param {Key} typed @returns {Key} */
+  const withType = (before, typed) => {
+    if (typed.name === before.name) {
+      return { ...typed, ownType: typed.type };
+    }
+    const ownType = before.ownType ?? NO_KEY.type;
+    return { name: typed.name, ownType, type: keysOf(draft).find(({ name }) => name === typed.name)?.type ?? ownType };
+  };
+  /** @param {'hash' | 'range'} member @param {string} label */
   const key = (member, label) => html`<${KeyInput} label=${label} value=${index[member]}
-    required=${member === 'hash' || index.isLocal} onChange=${(/** @type {Key} */ typed) => onChange({
-      [member]: (typed.name !== index[member].name && keysOf(draft).find(({ name }) => name === typed.name)) || typed })} />`;
+    required=${member === 'hash' || index.isLocal}
+    onChange=${(/** @type {Key} */ typed) => onChange({ [member]: withType(index[member], typed) })} />`;
   return html`<fieldset class="index"><legend>Index ${at + 1} (${index.isLocal ? 'local' : 'global'})</legend>
     <div class="line">
       <${Input} label="Index name" value=${index.name} onChange=${(/** @type {string} */ name) => onChange({ name })} />

@@ -58,7 +58,7 @@ const cellsOf = ({ kind, table, operation, count, fraction, millis, struck }) =>
 export function TestControls({ may, tables, onTables }) {
   const faults = usePoll((signal) => admin('ListFaults', {}, signal), 1000, []);
   const clearing = useWork();
-  const clear = () => clearing.run(() => admin('ClearFaults', {}).finally(faults.refresh));
+  const clear = () => clearing.write(() => admin('ClearFaults', {}).finally(faults.refresh));
   const onReset = () => {
     onTables();
     faults.refresh();
@@ -101,7 +101,7 @@ function State({ may, onReset }) {
   /** @param {string} operation @param {string} done */
   const run = (operation, done) => {
     work.show(undefined);
-    return work.run(async () => ({ ...(await admin(operation, {})), done: `${done} at ${clock(Date.now())}.` }));
+    return work.write(async () => ({ ...(await admin(operation, {})), done: `${done} at ${clock(Date.now())}.` }));
   };
   const reset = async () => {
     await run('Reset', 'Reset');
@@ -147,7 +147,7 @@ function NewFault({ tables, onAdded }) {
   const number = (/** @type {string} */ text, scale = 1) => (text === '' ? undefined : Number(text) / scale);
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    work.run(() =>
+    work.write(() =>
       admin('AddFault', {
         Kind: draft.kind,
         TableName: draft.table || undefined,

@@ -32,7 +32,8 @@ export async function create(schema, item) {
     ConditionExpression: 'attribute_not_exists(#k)',
     ExpressionAttributeNames: { '#k': schema.keys[0] },
   };
-  await onCondition('PutItem', request, 'An item with this key already exists.');
+  await onCondition('PutItem', request, 'An item with this key already exists.',
+    () => isStored(schema, item, Object.keys(item)));
 }
 
 /**
@@ -88,18 +89,34 @@ export async function update(schema, before, after) {
     ExpressionAttributeNames: names,
     ...(Object.keys(values).length > 0 && { ExpressionAttributeValues: values }),
   };
-  await onCondition('UpdateItem', request, 'This item was modified or deleted after you loaded it.');
+  await onCondition('UpdateItem', request, 'This item was modified or deleted after you loaded it.',
+    () => isStored(schema, after, changed));
 }
 
-/** @param {string} operation @param {object} request @param {string} otherwise */
-async function onCondition(operation, request, otherwise) {
+/**
+ * Whether the table has an item's values for some attributes.
+ *
+ * @param {Schema} schema @param {Item} item @param {string[]} names
+ */
+async function isStored(schema, item, names) {
+  const { Item: stored } = await call('GetItem', { TableName: schema.table, Key: keyOf(schema, item), ConsistentRead: true });
+  return stored !== undefined && names.every((name) => isSame(stored[name], item[name]));
+}
+
+/**
+ * @param {string} operation @param {object} request @param {string} otherwise
+ * @param {() => Promise<boolean>} isApplied decides an unknown outcome
+ */
+async function onCondition(operation, request, otherwise, isApplied) {
   try {
     await call(operation, request);
   } catch (error) {
     if (error instanceof ServiceError && error.type === 'ConditionalCheckFailedException') {
       throw new Changed(otherwise);
     }
-    throw error;
+    if (!(error instanceof ServiceError && error.mayHaveApplied && await isApplied().catch(() => false))) {
+      throw error;
+    }
   }
 }
 

@@ -30,7 +30,7 @@ export function Tags({ schema, may }) {
     if (existing) {
       setReplacing(true);
     } else {
-      work.run(save);
+      work.write(save);
     }
   };
   const remove = async () => {

@@ -1,0 +1,178 @@
+// Checks, in a real browser, that a page shows what happens, and that no write is sent twice.
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { afterEach, test } from 'node:test';
+import { call, createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, until } from './harness.js';
+
+const page = skip || (await newPage());
+const { button } = page;
+const endpoint = `http://127.0.0.1:${await freePort()}`;
+
+const api = (operation, body = {}) => call(endpoint, operation, body);
+const fault = (Kind, more) => api('EvenkeelAdmin_1.AddFault', { Kind, ...more });
+const visit = (path) => page.visit(`${endpoint}/console/#/${path}`);
+const put = (TableName, id, n = 0) => api('PutItem', { TableName, Item: { id: { S: id }, n: { N: `${n}` } } });
+const get = async (TableName, id) =>
+  (await api('GetItem', { TableName, Key: { id: { S: id } }, ConsistentRead: true })).Item;
+const status = (text) => page.getByRole('status').filter({ hasText: text }).first().waitFor();
+
+if (!skip) {
+  evenkeel('start', '--in-memory', '--port', new URL(endpoint).port);
+  await until(() => api('ListTables'));
+  await createTable(endpoint, 'orders');
+  for (let n = 0; n < 60; n++) {
+    await put('orders', `order-${n}`, n);
+  }
+  afterEach(() => api('EvenkeelAdmin_1.ClearFaults'));
+}
+
+test('the form and the rows describe one search', { skip }, async () => {
+  await visit('table/orders/items');
+  await page.getByRole('checkbox', { name: /all/i }).check();
+  await button('Add filter').click();
+  await page.getByLabel('Filter attribute').fill('n');
+  await page.getByLabel('Filter condition').selectOption('>');
+  await page.getByLabel('Filter value').fill('49');
+  await status('These rows are from before you changed the form');
+  assert.ok(await button('Delete 50…').isDisabled());
+  assert.ok(await button('Export 50…').isDisabled());
+  await inspect(page, 'edited-search');
+
+  await page.getByLabel('Items per page').selectOption('25');
+  await button('Scan').click();
+  await status('10 items of 60 scanned');
+  await page.goBack();
+  await status(/^50 items/);
+  assert.equal(await page.getByLabel('Filter attribute').count(), 0);
+  assert.equal(await page.getByLabel('Items per page').inputValue(), '50');
+});
+
+test('Previous works after a reload', { skip }, async () => {
+  await visit('table/orders/items');
+  await button('Next →').click();
+  await status(/^10 items/);
+  await page.reload();
+  await button('← Previous').click();
+  await status(/^50 items/);
+});
+
+test('a link to a deleted index reads nothing', { skip }, async () => {
+  await visit(`table/orders/items?search=${encodeURIComponent('{"scan":true,"index":"gone"}')}`);
+  await page.getByText('The table has no index gone').waitFor();
+  assert.equal(await page.getByText('order-').count(), 0);
+  assert.ok(await button('Code sample').isDisabled());
+});
+
+test('a statement that is running is not sent again', { skip }, async () => {
+  await createTable(endpoint, 'cart');
+  await put('cart', 'a');
+  await visit('sql');
+  const { promise: isReleased, resolve: release } = Promise.withResolvers();
+  await page.route('**/console/api', (route) => isReleased.then(() => route.continue()));
+  await page.getByLabel('Statement').fill("UPDATE cart SET n = n + 1 WHERE id = 'a'");
+  await page.getByLabel('Statement').press('Control+Enter');
+  await page.getByLabel('Statement').press('Control+Enter');
+  await button('Running…').waitFor();
+  release();
+  await status('The statement succeeded');
+  await page.unrouteAll({ behavior: 'wait' });
+  assert.equal((await get('cart', 'a')).n.N, '1');
+
+  await fault('error-after-write', { Count: 1 });
+  await button('Run').click();
+  await page.getByText('The change may have been applied').waitFor();
+});
+
+test('Back removes the rows of a SELECT together with its text', { skip }, async () => {
+  await visit('table/orders');
+  await visit('sql');
+  await page.getByLabel('Statement').fill("-- one order\nSELECT * FROM orders WHERE id = 'order-7'");
+  await button('Run').click();
+  await status('end of results');
+  await page.goBack();
+  await page.getByText('order-7').first().waitFor({ state: 'detached' });
+  assert.equal(await page.getByLabel('Statement').inputValue(), '');
+});
+
+test('a save whose response is an error counts if the item has it', { skip }, async () => {
+  await createTable(endpoint, 'notes');
+  await visit('table/notes');
+  await button('Create item').click();
+  await page.getByLabel('id', { exact: true }).fill('first');
+  await fault('error-after-write', { Count: 1 });
+  await button('Save').click();
+  await page.closed();
+  await page.getByText('first').waitFor();
+
+  await button('Create item').click();
+  await page.getByLabel('id', { exact: true }).fill('second');
+  await fault('error', { Operation: 'PutItem', Count: 1 });
+  await button('Save').click();
+  await page.getByText('The change may have been applied').waitFor();
+  await button('Cancel').click();
+  await page.getByText('It is unknown whether the item was saved').waitFor();
+  await button('Discard').click();
+  await page.closed();
+});
+
+test('a key has the type of its final name', { skip }, async () => {
+  await visit('new');
+  await page.getByLabel('Sort key (optional)').fill('order');
+  await page.getByLabel('Type').nth(1).selectOption('N');
+  await button('Add local index').click();
+  const index = page.getByRole('group', { name: 'Index 1 (local)' });
+  await index.getByLabel('Sort key').pressSequentially('order');
+  assert.equal(await index.getByLabel('Type').inputValue(), 'N');
+  await index.getByLabel('Sort key').pressSequentially('Date');
+  assert.equal(await index.getByLabel('Type').inputValue(), 'S');
+});
+
+test('a paused stream shows each record once', { skip }, async () => {
+  await createTable(endpoint, 'events', { StreamSpecification: { StreamEnabled: true, StreamViewType: 'KEYS_ONLY' } });
+  await visit('table/events/stream');
+  await page.getByLabel('Starting position').selectOption('TRIM_HORIZON');
+  await put('events', 'first');
+  await status('1 record');
+  await button('Pause').click();
+  await put('events', 'second');
+  await button('Resume').click();
+  await page.getByText('second').waitFor();
+  assert.deepEqual(await page.locator('.records strong').allInnerTexts(), ['second', 'first']);
+});
+
+test('leaving while a table is emptied needs a confirmation', { skip }, async () => {
+  await visit('table/cart');
+  await fault('throttle', { Operation: 'BatchWriteItem' });
+  await button('Empty table…').click();
+  await page.getByLabel('to confirm').fill('cart');
+  await button('Empty table').click();
+  await status('Deleting…');
+  const asked = page.waitForEvent('dialog');
+  await page.evaluate(() => history.back());
+  assert.match((await asked).message(), /Stop emptying/);
+  await (await asked).dismiss();
+  await api('EvenkeelAdmin_1.ClearFaults');
+  await status('Deleted 1 item');
+});
+
+test('a sign-out that fails hides the data, and says so', { skip }, async () => {
+  const port = await freePort();
+  process.env.SECRET = 'a-secret-for-the-console-tests';
+  await once(evenkeel('keys', 'add', '--data-dir', 'keyed', '--id', 'admin', '--secret-env', 'SECRET'), 'exit');
+  evenkeel('start', '--data-dir', 'keyed', '--zones', 1, '--port', port);
+  await until(async () => (await fetch(`http://127.0.0.1:${port}/console/session`)).ok);
+  await page.visit(`http://127.0.0.1:${port}/console/`);
+  await page.getByLabel('Access key ID').fill('admin');
+  await page.getByLabel('Secret access key').fill(process.env.SECRET);
+  await button('Sign in').click();
+
+  await button('Sign out').waitFor();
+  await page.route('**/console/session', (route) => route.abort());
+  await button('Sign out').click();
+  await page.getByText('You are still signed in').waitFor();
+  assert.equal(await page.getByRole('navigation').count(), 0);
+  await page.unrouteAll();
+  await button('Sign out').click();
+  await button('Sign in').waitFor();
+});
