@@ -511,6 +511,10 @@ final class Leader implements Role {
     sendStatus(progress, true, now);
   }
 
+  void requestReports(long now) {
+    others.values().forEach(progress -> requestStatus(progress, now));
+  }
+
   /// Checks whether a member still holds this ballot after its support entered a new epoch.
   void supportChanged(long node, long now) {
     Progress progress = others.get(node);

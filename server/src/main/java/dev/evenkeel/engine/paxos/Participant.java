@@ -243,6 +243,14 @@ public final class Participant {
     }
   }
 
+  /// Asks all members and joining nodes for their progress, if this node leads. A member reports
+  /// its stored slot only once, so the host must call this periodically.
+  public void requestReports(long now) {
+    if (role instanceof Leader leader) {
+      leader.requestReports(now);
+    }
+  }
+
   /// Stops replicating to a joining node that has not become a member. The node may delete its log,
   /// so its earlier reports are discarded.
   public void removeJoiner(long node) {

@@ -197,6 +197,10 @@ public final class Database implements AutoCloseable {
     return nodes;
   }
 
+  public Catalogue catalogue() {
+    return catalogue;
+  }
+
   public Iam iam() {
     return iam;
   }

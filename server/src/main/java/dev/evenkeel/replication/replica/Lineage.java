@@ -105,11 +105,6 @@ public final class Lineage {
     departed.add(member);
   }
 
-  /// A member's report may have been lost, and a split group has no traffic that would repeat it.
-  public void requestReport(long member) {
-    replica.step(now -> replica.participant().join(member, now));
-  }
-
   /// Returns the members that are not known to have stored the split durably, based on what this
   /// replica learned as leader.
   public CompletableFuture<Set<Long>> membersMissingSplit() {

@@ -94,9 +94,6 @@ public final class Healer implements AutoCloseable {
     /// Requests a checkpoint soon.
     void checkpoint();
 
-    /// Removes those of the replicas that are no longer members of their groups.
-    void removeNonMembers(List<StorageReplica> replicas);
-
     /// Asks a node to copy the remaining data of a split parent.
     void copy(StorageReplica parent, long to);
   }
@@ -274,8 +271,6 @@ public final class Healer implements AutoCloseable {
       active.addAll(joining.keySet());
       absences.forgetReturned(replicas.values());
       replicas.values().forEach(each -> activateIfNeeded(each, now));
-      delegate.removeNonMembers(
-          replicas.values().stream().filter(each -> !each.state().isSplit()).toList());
       replicas.values().stream()
           .filter(each -> each.state().isSplit())
           .forEach(each -> copy(each, now));
@@ -491,9 +486,6 @@ public final class Healer implements AutoCloseable {
   private boolean advance(StorageReplica replica, Member member, long now) {
     Participant participant = replica.participant();
     Configuration configuration = participant.configuration();
-    // Query the log replica's progress. Its report may have been lost or sent to an earlier leader.
-    participant.join(member.node(), now);
-
     if (member.standIn() instanceof Member.StandIn(long absent, _)
         && hasReturned(participant, absent, now)) {
       return reconfigure(

@@ -52,18 +52,19 @@ final class ReplicaHandler implements MessageHandler<ReplicaMessage> {
 
   private void protocol(long from, long group, Message message) {
     StorageReplica replica = node.replica(group);
-    if (replica != null) {
+    if (replica != null && !replica.hasFailed()) {
       replica.receive(from, message);
-    } else if (message instanceof Message.Accept
-        || message instanceof Message.Prepare
-        || message instanceof Message.Base) {
+    } else if (replica == null
+        && (message instanceof Message.Accept
+            || message instanceof Message.Prepare
+            || message instanceof Message.Base)) {
       context.messenger().send(from, new PlacementMessage.NoSuchReplica(group));
     } else if (message instanceof Message.LeaderProbe(var ballot)
         && ballot.node() == context.self()
-        && !node.mayLead(group)) {
-      // Resign on behalf of a replica that does not exist. Either it was dropped as a candidate and
-      // its resignation never arrived, or this node proposed the split that created the group and
-      // was unreachable when it was chosen.
+        && (replica != null || !node.mayLead(group))) {
+      // Resign on behalf of a replica that has stopped or does not exist. Either its resignation
+      // never arrived, or this node proposed the split that created the group and was unreachable
+      // when it was chosen.
       ReplicaMessage.Protocol resigned =
           new ReplicaMessage.Protocol(group, new Message.Resign(ballot, 0));
       context.messenger().send(from, resigned);

@@ -43,6 +43,9 @@ final class ReplicaLifecycle {
   /// voted. Guarded by `lock`.
   private final Set<Long> neverOpened = new HashSet<>();
 
+  /// Guarded by `lock`.
+  private final DeletedGroups deleted = new DeletedGroups();
+
   private volatile boolean closed;
 
   /// Callbacks to the other components of the node.
@@ -78,12 +81,25 @@ final class ReplicaLifecycle {
     closed = true;
   }
 
+  /// Rejects further requests to open a replica of the group; see [DeletedGroups].
+  void onGroupDeleted(long group) {
+    lock.lock();
+    try {
+      deleted.add(group);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Opens a replica of a group unless one already exists.
   Result open(PlacementMessage.Open request) {
     lock.lock();
     try {
       if (closed) {
         return new Declined("the node is shutting down");
+      }
+      if (deleted.contains(request.group())) {
+        return new Declined("the group has been deleted");
       }
       if (dropped.contains(request.group())) {
         // The log still has the former replica's records, and a mostly idle node would keep them

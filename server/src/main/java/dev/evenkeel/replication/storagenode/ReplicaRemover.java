@@ -2,29 +2,21 @@ package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
-import dev.evenkeel.cluster.message.ReplicaMessage;
-import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.engine.paxos.Configuration;
-import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Deletes replicas that are no longer members of their group.
 ///
 /// A member that was unreachable when it was replaced still considers itself a member. It probes
-/// for its leader and receives [PlacementMessage.NotMember]. If it never lost contact with the
-/// leader's node, it probes only once the partition map shows the group without it.
+/// for its leader and receives [PlacementMessage.NotMember].
 ///
 /// A member that was reachable knows that it was removed, as does a replica that never finished
-/// joining. Such a replica periodically asks whether it may be deleted
-/// ([PlacementMessage.MayRemoveReplica]). It is kept while the group is short of storage replicas.
+/// joining. Such a replica asks whether it may be deleted ([PlacementMessage.MayRemoveReplica]). It
+/// is kept while the group is short of storage replicas. [ReplicaReconciler] repeats both requests.
 ///
 /// Deleting a replica must not lose votes that the group relies on. A replica therefore stops
 /// voting as soon as it learns that it is not a member. It is deleted only if it has neither
@@ -56,79 +48,30 @@ final class ReplicaRemover {
     }
   }
 
-  /// Starts removing the replicas that are no longer members, whether or not they know it.
-  void poll(List<StorageReplica> replicas) {
-    node.routeService().refresh(replicas.stream().map(StorageReplica::group).toList());
-    for (StorageReplica replica : replicas) {
-      if (!replica.configuration().contains(context.self())) {
-        authorities(replica).forEach(other -> requestRemoval(replica, other));
-      } else if (isLeftOut(replica)) {
-        context.probes().hit("replica.left-out-unawares");
-        authorities(replica).forEach(other -> probeLeader(replica, other));
-      }
-    }
-  }
-
-  /// Whether the partition map suggests that this node has left. The map may be wrong, so this only
-  /// triggers a probe.
-  private boolean isLeftOut(StorageReplica replica) {
-    @Nullable Route route = node.routes().peek(replica.group());
-    if (route == null) {
-      // Nobody publishes the route of a split group again after a restart. A storage replica then
-      // campaigns and is notified, but a log replica would wait forever.
-      return !replica.configuration().isStorage(context.self());
-    }
-    return route.configuration().generation() > replica.configuration().generation()
-        && !route.configuration().contains(context.self());
-  }
-
-  /// Sends a leader probe, like a member that has lost its leader.
-  private void probeLeader(StorageReplica replica, long peer) {
-    replica.step(_ -> {
-      Message probe = new Message.LeaderProbe(replica.participant().ballot());
-      context.messenger().send(peer, new ReplicaMessage.Protocol(replica.group(), probe));
-    });
-  }
-
   /// Asks whether a replica that is known not to be a member may be deleted, and deletes it if so.
-  private void requestRemoval(StorageReplica replica, long peer) {
-    replica.step(_ -> {
-      long appends = replica.progress().appends();
-      context
-          .messenger()
-          .call(
-              peer,
-              new PlacementMessage.MayRemoveReplica(replica.group()),
-              REQUEST_TIMEOUT,
-              outcome -> {
-                if (isApproved(outcome)) {
-                  replica.step(_ -> {
-                    if (appends == replica.progress().appends()
-                        && !replica.participant().configuration().contains(context.self())) {
-                      leave(replica);
-                    }
-                  });
-                }
-              });
-    });
+  /// Runs on the replica's serial executor.
+  void requestRemoval(StorageReplica replica, long peer) {
+    long appends = replica.progress().appends();
+    context
+        .messenger()
+        .call(
+            peer,
+            new PlacementMessage.MayRemoveReplica(replica.group()),
+            REQUEST_TIMEOUT,
+            outcome -> {
+              if (isApproved(outcome)) {
+                replica.step(_ -> {
+                  if (appends == replica.progress().appends()
+                      && !replica.participant().configuration().contains(context.self())) {
+                    leave(replica);
+                  }
+                });
+              }
+            });
   }
 
   private static boolean isApproved(CallOutcome<NodeMessage> outcome) {
     return outcome instanceof CallOutcome.Responded<NodeMessage>(PlacementMessage.Confirmed _);
-  }
-
-  /// Returns the connected nodes that may know the group's membership. The leader knows it, as does
-  /// any member of a split group. All candidates are queried, because any of them may have left the
-  /// group unnoticed.
-  private Set<Long> authorities(StorageReplica replica) {
-    Set<Long> nodes = new TreeSet<>();
-    replica.configuration().members().forEach(member -> nodes.add(member.node()));
-    @Nullable Route route = node.routes().peek(replica.group());
-    if (route != null) {
-      route.configuration().members().forEach(member -> nodes.add(member.node()));
-    }
-    nodes.retainAll(context.messenger().connected());
-    return nodes;
   }
 
   /// Responds to a node that asks whether it may delete its replica of the group.

@@ -36,12 +36,8 @@ final class RoutePublisher {
   /// The peers that keep the partition map. Updated together with `syncedPeers`.
   private volatile List<Long> mapServers = List.of();
 
-  /// The last group republished in this round. This and the next two fields are accessed only by
-  /// the ticker.
-  private long lastGroup;
-
-  private long publishedCount;
-  private long roundStartedAt;
+  /// Accessed only by the ticker.
+  private final ReplicaRound round;
 
   RoutePublisher(
       ReplicaContext node,
@@ -52,7 +48,9 @@ final class RoutePublisher {
     this.replicas = replicas;
     this.routes = routes;
     this.failureDetector = failureDetector;
-    this.roundStartedAt = node.environment().clock().monotonicNanos();
+    this.round =
+        new ReplicaRound(
+            replicas, ROUND, Integer.MAX_VALUE, node.environment().clock().monotonicNanos());
   }
 
   /// Publishes a replica's route after it becomes leader or its members change.
@@ -116,25 +114,13 @@ final class RoutePublisher {
 
   /// Republishes the routes that are due in the current round. Called by the ticker.
   void republish(long now) {
-    long elapsed = now - roundStartedAt;
-    long due = Math.min(replicas.size(), replicas.size() * elapsed / ROUND.toNanos());
-    for (StorageReplica replica : replicas.after(lastGroup)) {
-      if (publishedCount >= due) {
-        return;
-      }
-      publishedCount++;
-      lastGroup = replica.group();
+    for (StorageReplica replica : round.next(now)) {
       if (replica.serves()) {
         NodeMessage update = new RoutingMessage.RouteUpdate(replica.route());
         node.messenger().connected().stream()
             .filter(this::receivesAllRoutes)
             .forEach(peer -> node.messenger().send(peer, update));
       }
-    }
-    if (elapsed >= ROUND.toNanos()) {
-      lastGroup = 0;
-      publishedCount = 0;
-      roundStartedAt = now;
     }
   }
 }

@@ -50,7 +50,8 @@ final class SplitChildOpener {
   /// Whether this node may still lead the group under its own ballot, although it has no replica of
   /// it yet.
   boolean mayLead(long group) {
-    return isPending(group) || expected.contains(group) || expected.contains(group - 1);
+    // A child becomes pending before it stops being expected, so this order cannot miss it.
+    return expected.contains(group) || expected.contains(group - 1) || isPending(group);
   }
 
   /// @param lead whether the children's replicas become leaders immediately

@@ -169,7 +169,13 @@ public final class StorageNode implements AutoCloseable {
     this.reclaimer = new SpaceReclaimer(context, checkpointer, setup.storage.retention());
     this.ticker =
         new Ticker(
-            context, replicas.view(), healer, reporter, routeService.routePublisher(), reclaimer);
+            context,
+            replicas.view(),
+            healer,
+            reporter,
+            routeService.routePublisher(),
+            new ReplicaReconciler(this, context, replicas),
+            reclaimer);
     this.dispatcher = new MessageDispatcher(new ReplicaHandler(this, context));
   }
 
@@ -239,11 +245,6 @@ public final class StorageNode implements AutoCloseable {
     @Override
     public void checkpoint() {
       checkpointer.request();
-    }
-
-    @Override
-    public void removeNonMembers(List<StorageReplica> all) {
-      replicaRemover.poll(all);
     }
 
     @Override
@@ -486,11 +487,13 @@ public final class StorageNode implements AutoCloseable {
   /// Whether this node may still lead a group of which it has no replica, because it proposed the
   /// split that creates the group (R9).
   boolean mayLead(long group) {
-    return splitChildOpener.mayLead(group);
+    // Another thread may have registered the child since the caller found no replica.
+    return splitChildOpener.mayLead(group) || replicas.has(group);
   }
 
   /// Drops the replica and the route of a deleted group; see [ReplicaLifecycle#drop].
   public Result drop(long group) {
+    replicaLifecycle.onGroupDeleted(group);
     StorageReplica replica = replicas.get(group);
     Result result = replica == null ? Result.CONFIRMED : replicaLifecycle.drop(replica);
     // The whole group is gone. When only the local replica is removed, the route stays.
@@ -499,7 +502,7 @@ public final class StorageNode implements AutoCloseable {
   }
 
   /// Drops this specific replica. A newer replica of the same group is not affected.
-  Result drop(StorageReplica replica) {
+  public Result drop(StorageReplica replica) {
     return replicaLifecycle.drop(replica);
   }
 

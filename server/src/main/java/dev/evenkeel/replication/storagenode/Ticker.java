@@ -20,8 +20,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// A node's only timer. It renews support, detects lapsed support, ticks busy replicas and triggers
-/// the healer. If the clock appears to have paused, it renews support immediately, and no lease is
-/// valid until then.
+/// the healer and the reconciler. If the clock appears to have paused, it renews support
+/// immediately, and no lease is valid until then.
 ///
 /// A wake-up costs more than the work it does. While no replica is busy and nothing is being
 /// healed, the ticker therefore sleeps until the next heartbeat or until support lapses. Callers
@@ -36,6 +36,7 @@ final class Ticker implements AutoCloseable {
   private final Healer healer;
   private final NodeReporter reporter;
   private final RoutePublisher routePublisher;
+  private final ReplicaReconciler reconciler;
   private final SuspendDetector suspendDetector;
   private final TickSchedule schedule;
   private final SpaceReclaimer reclaimer;
@@ -70,7 +71,9 @@ final class Ticker implements AutoCloseable {
       Healer healer,
       NodeReporter reporter,
       RoutePublisher routePublisher,
+      ReplicaReconciler reconciler,
       SpaceReclaimer reclaimer) {
+    this.reconciler = reconciler;
     this.reclaimer = reclaimer;
     this.reporter = reporter;
     this.routePublisher = routePublisher;
@@ -244,6 +247,7 @@ final class Ticker implements AutoCloseable {
       LivenessMessage.Heartbeat heartbeat = context.heartbeat();
       context.messenger().connected().forEach(peer -> context.messenger().send(peer, heartbeat));
       routePublisher.republish(now);
+      reconciler.poll(now);
       wakeLeadersOnFullDisk(now);
       reclaimer.poll(heartbeat.report().bytes(), now);
     }

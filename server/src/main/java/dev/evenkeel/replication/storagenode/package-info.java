@@ -8,7 +8,9 @@
 /// Checkpointer     flushes the store and truncates the log
 /// ChangeRetention  trims change records; uses StreamRetention
 /// Healer           replaces failed members and carries out moves; uses FailureDetector,
-///                  ZonePlacement, RequestedMoves and ReplicaRemover
+///                  ZonePlacement and RequestedMoves
+/// ReplicaReconciler  compares each replica with its group's leader, which repairs lost messages;
+///                  uses ReplicaRemover
 /// Peers            exchanges node reports (NodeReporter) and access keys
 /// RouteService     serves or queries the partition map (MemDS); uses RoutePublisher
 /// LeadershipDrain  transfers leadership before a planned shutdown

@@ -107,7 +107,7 @@ class DroppedReplicaTest {
     Configuration others =
         Configuration.first(List.of(new Member(node.self() + 1, Member.Kind.STORAGE)));
     PlacementMessage.Open open = new PlacementMessage.Open(Partition.whole(GROUP), 3, true, others);
-    assertThat(node.drop(GROUP)).isEqualTo(Result.CONFIRMED);
+    assertThat(node.drop(replica)).isEqualTo(Result.CONFIRMED);
     assertThat(node.open(open))
         .isInstanceOf(Declined.class)
         .asString()
@@ -128,7 +128,7 @@ class DroppedReplicaTest {
                 new Member(node.self() + 1, Member.Kind.STORAGE)));
     PlacementMessage.Open open =
         new PlacementMessage.Open(Partition.whole(GROUP), 3, true, both, Ballot.NONE, true);
-    assertThat(node.drop(GROUP)).isEqualTo(Result.CONFIRMED);
+    assertThat(node.drop(replica)).isEqualTo(Result.CONFIRMED);
     awaitRemoved(node, open);
     assertThat(node.open(open)).isInstanceOf(Declined.class).asString().contains("only the leader");
     assertThat(node.replica(GROUP)).isNull();

@@ -99,7 +99,8 @@ class RejoinTest {
   }
 
   private void remove() {
-    assertThat(partition.node().drop(GROUP)).isEqualTo(Result.CONFIRMED);
+    assertThat(partition.node().drop(Objects.requireNonNull(partition.node().replica(GROUP))))
+        .isEqualTo(Result.CONFIRMED);
   }
 
   private void accept(long slot) throws IOException {

@@ -2,12 +2,15 @@ package dev.evenkeel.simulation.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.OneGroup;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,34 @@ class IdleRegionTest {
     double eachSecond = (timers() - before) / 10.0 / NODES;
     double heartbeats = (double) OneGroup.SECOND / Options.DEFAULT.heartbeat().toNanos();
     assertThat(eachSecond).isBetween(heartbeats, heartbeats + OTHER_TIMERS);
+  }
+
+  /// Without a limit, a round of 30 seconds would reconcile 20 replicas per second on each node.
+  @Test
+  void manyIdleGroupsSendALimitedNumberOfMessages() {
+    Calls calls =
+        Calls.start(
+            1,
+            NODES,
+            600,
+            region -> {
+              region.storage(StorageOptions.DEFAULT);
+              region.scrubOptions(ZonedRegion.DAILY_SCRUB);
+            });
+    calls.create("tab", "");
+    calls.sleep(10 * OneGroup.SECOND);
+    long[] messages = new long[1];
+    calls.region.whenReceived(message -> {
+      if (message instanceof ReplicaMessage.Protocol(long id, _) && !ReservedGroups.has(id)) {
+        messages[0]++;
+      }
+      return message;
+    });
+
+    calls.sleep(30 * OneGroup.SECOND);
+
+    // Ten replicas per second each exchange two messages with two peers.
+    assertThat(messages[0] / 30.0 / NODES).as("messages per second and node").isBetween(30.0, 41.0);
   }
 
   private long timers() {

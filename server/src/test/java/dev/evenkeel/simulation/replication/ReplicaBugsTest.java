@@ -427,25 +427,39 @@ class ReplicaBugsTest extends MutantSuite {
                 "assertThat(partition.node().replica(group)).isSameAs(local)"),
         mutant("never deletes the replica of a replaced member")
             .patch(
-                "replication/storagenode/ReplicaRemover.java",
-                ".forEach(other -> requestRemoval(replica, other));",
-                ".forEach(_ -> {});")
+                "replication/storagenode/ReplicaReconciler.java",
+                "node.replicaRemover().requestRemoval(replica, peer)",
+                "{}")
             .caughtBy("ZoneLossTest.replacedMemberDeletesItsReplica", "group.calls.await(() -> {"),
-        mutant("never deletes a stand-in that missed a split")
-            .patch(
-                "replication/storagenode/ReplicaRemover.java",
-                "return !replica.configuration().isStorage(context.self());",
-                "return false;")
-            .caughtBy(
-                "StandInTest.standInThatMissesItsRemovalAndASplitIsStillDeleted", "the stand-in"),
         mutant("never deletes a replica that missed its removal")
             .patch(
-                "replication/storagenode/ReplicaRemover.java",
-                ".forEach(other -> probeLeader(replica, other));",
-                ".forEach(_ -> {});")
+                "replication/storagenode/ReplicaReconciler.java",
+                "context.messenger().send(peer, probe)",
+                "{}")
             .caughtBy(
                 "FormerMemberTest.replicaThatMissedItsRemovalIsStillDeleted",
-                "simulator.await(() -> replica(former) == null, 70 * SECOND)"));
+                "simulator.await(() -> replica(former) == null, 70 * SECOND)"),
+        mutant("reconciles only the replicas that differ from the map")
+            .patch(
+                "replication/storagenode/ReplicaReconciler.java",
+                "routine.next(now).forEach(this::reconcile);",
+                "")
+            .caughtBy("LostMessagesTest.groupElectsALeaderAfterALostResignation", "has no leader"),
+        mutant("reconciles any number of idle replicas at once")
+            .patch("replication/storagenode/ReplicaRound.java", "|| batch.size() == batchMax", "")
+            .caughtBy(
+                "IdleRegionTest.manyIdleGroupsSendALimitedNumberOfMessages",
+                "messages per second and node"),
+        mutant("ignores leader probes for the ballot of a failed replica")
+            .patch("replication/storagenode/ReplicaHandler.java", "&& !replica.hasFailed()", "")
+            .caughtBy(
+                "LostMessagesTest.groupElectsALeaderAfterTheLostResignationOfAFailedReplica",
+                "has no leader"),
+        mutant("reopens a replica of a deleted group")
+            .patch("replication/storagenode/ReplicaLifecycle.java", "deleted.add(group);", "")
+            .caughtBy(
+                "LostMessagesTest.deletedGroupIsNotRevivedByALeaderThatMissedTheDeletion",
+                "has no replica"));
   }
 
   private static Check.Seedable region(String faults) {

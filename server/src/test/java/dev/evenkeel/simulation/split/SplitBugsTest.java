@@ -80,8 +80,8 @@ class SplitBugsTest extends MutantSuite {
             .caughtBy("PendingSplitTest.theParentIsDroppedAfterAFailedFlush", "the parent is gone"),
         mutant("never repeats a lost report of a split")
             .patch(
-                "control/autoadmin/split/SplitParentCleaner.java",
-                "awaited.forEach(replica.lineage()::requestReport);",
+                "replication/storagenode/ReplicaReconciler.java",
+                "participant.requestReports(now);",
                 "")
             .caughtBy("PendingSplitTest.theParentIsDroppedAfterLostReports", "the parent is gone"),
         mutant("deletes the children's items with their parent")

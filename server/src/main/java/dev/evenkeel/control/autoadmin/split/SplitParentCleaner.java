@@ -71,24 +71,17 @@ public final class SplitParentCleaner {
   private boolean canDrop(StorageNode node, StorageReplica replica) {
     return replica.lineage().deliversChanges()
         && dropConditions.stream().allMatch(each -> each.test(replica))
-        && pollMembers(node, replica);
+        && haveMembersFinished(node, replica);
   }
 
-  /// Asks the members that have not reported the split as durable to report again.
-  ///
-  /// @return whether every member has stored the split or is not a member of the children
-  private boolean pollMembers(StorageNode node, StorageReplica replica) {
-    List<Long> awaited =
-        replica.lineage().membersMissingSplit().join().stream()
-            .filter(member ->
-                !replica.lineage().children().stream()
-                    .allMatch(child ->
-                        excludes(node, child.group(), member)
-                            || descendantsExclude(node, child, member)))
-            .sorted()
-            .toList();
-    awaited.forEach(replica.lineage()::requestReport);
-    return awaited.isEmpty();
+  /// Whether every member has stored the split or is not a member of the children.
+  private boolean haveMembersFinished(StorageNode node, StorageReplica replica) {
+    return replica.lineage().membersMissingSplit().join().stream()
+        .allMatch(member ->
+            replica.lineage().children().stream()
+                .allMatch(child ->
+                    excludes(node, child.group(), member)
+                        || descendantsExclude(node, child, member)));
   }
 
   /// A child that has been split in turn never replaces a lost member, and may be gone. The active
