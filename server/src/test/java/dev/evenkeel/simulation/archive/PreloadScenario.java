@@ -9,6 +9,7 @@ import dev.evenkeel.simulation.fault.Moves;
 import dev.evenkeel.simulation.fault.StoreTrouble;
 import dev.evenkeel.simulation.fault.UnreliableObjects;
 import dev.evenkeel.simulation.fault.ZonePowerLosses;
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.ArrayList;
@@ -137,6 +138,7 @@ public final class PreloadScenario {
     calls.await(agreement::isQuiescent);
     agreement.check();
     scenario.assertRestored();
+    new NothingLeftOver(calls.region).await();
   }
 
   /// Runs on a single node whose store rejects half of all writes, so there is no other replica to
@@ -152,5 +154,6 @@ public final class PreloadScenario {
     calls.awaitActive("copy");
     calls.region.heal();
     scenario.assertRestored();
+    new NothingLeftOver(calls.region).await();
   }
 }

@@ -10,6 +10,7 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.Moves;
 import dev.evenkeel.simulation.fault.UnreliableObjects;
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -176,6 +177,7 @@ public final class RecoveryScenario {
     Map<Integer, Integer> left = items(restored, TABLES.getFirst());
     assertThat(left).as("seed %d", seed).hasSize(KEYS);
     assertThat(items(restored, TABLES.getLast())).as("seed %d", seed).isEqualTo(left);
+    new NothingLeftOver(restored.region).await();
     assertNoFaults(lost, seed);
     assertNoFaults(restored, seed);
   }
@@ -229,6 +231,7 @@ public final class RecoveryScenario {
             .isBetween(moment.min.get(key), moment.max.get(key));
       }
     }
+    new NothingLeftOver(region.region).await();
     assertNoFaults(region, seed);
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.TestPartitions;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -11,6 +12,7 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.invariant.AppliedStateStays;
 import dev.evenkeel.simulation.invariant.BoundedGrowth;
 import dev.evenkeel.simulation.invariant.Histories;
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import dev.evenkeel.simulation.invariant.TotalsMatchItems;
 import dev.evenkeel.simulation.workload.Counters;
 import dev.evenkeel.simulation.workload.Lists;
@@ -201,5 +203,6 @@ final class Scenario {
         60 * SECOND);
     totals.checkNow();
     histories.checkAll();
+    new NothingLeftOver(region, RetentionLimits.DEFAULT).await();
   }
 }

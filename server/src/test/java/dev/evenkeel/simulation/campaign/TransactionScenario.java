@@ -10,6 +10,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.Histories;
 import dev.evenkeel.simulation.invariant.LedgerGrowth;
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import dev.evenkeel.simulation.invariant.TransactionsEnd;
 import dev.evenkeel.simulation.workload.Bank;
 import dev.evenkeel.simulation.workload.Counters;
@@ -135,6 +136,8 @@ final class TransactionScenario {
     stage = "order";
     workloads.forEach(Workload::finish);
     histories.checkAll();
+    stage = "nothing is left over";
+    new NothingLeftOver(region).await();
     return new Result(simulator.traceHash(), session.responses(), bank.totals());
   }
 

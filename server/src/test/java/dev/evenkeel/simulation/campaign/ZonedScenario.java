@@ -11,6 +11,7 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.Histories;
 import dev.evenkeel.simulation.invariant.IndexesMatch;
 import dev.evenkeel.simulation.invariant.Invariant;
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import dev.evenkeel.simulation.invariant.OneLeaseHolder;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.simulation.invariant.ReplicasGoForward;
@@ -303,6 +304,8 @@ public final class ZonedScenario {
     agreement.check();
     checkStream();
     histories.checkAll();
+    stage = "nothing is left over";
+    new NothingLeftOver(region).await();
   }
 
   /// Waits for the last items to expire, then reads the stream to its end and compares it with the

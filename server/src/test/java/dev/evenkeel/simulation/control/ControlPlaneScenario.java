@@ -11,6 +11,7 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.FormatsAreGated;
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,6 +144,7 @@ public final class ControlPlaneScenario {
     calls.await("all processes serve", region::serves);
     if (hasLargeCatalogue(seed)) {
       new SizeLimits(calls).checkCatalogue(routers.getFirst(), routers.getLast());
+      new NothingLeftOver(region).await();
       return;
     }
     if (seed % LARGE_TRANSACTIONS_ONE_IN == LARGE_TRANSACTIONS_SEED) {
@@ -198,6 +200,7 @@ public final class ControlPlaneScenario {
     assertThat(calls.ok("DescribeUpgrade", "{}").body())
         .as("the version of a new or upgraded region")
         .contains("\"clusterVersion\":" + Feature.NEWEST);
+    new NothingLeftOver(region).await();
   }
 
   /// Pauses a random router, which can delay its write after it has read the catalogue.

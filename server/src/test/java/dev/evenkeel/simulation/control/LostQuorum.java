@@ -23,6 +23,7 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.fault.ObservedObjects;
+import dev.evenkeel.simulation.invariant.NothingLeftOver;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -101,6 +102,7 @@ public final class LostQuorum {
         run.loseAtRandom();
         run.checkPromises();
       }
+      new NothingLeftOver(run.region).await();
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError("failed after " + run, e);
     }
