@@ -64,7 +64,7 @@ public interface Disk {
     }
   }
 
-  /// Replaces a small file in the top directory, atomically and durably. Blocks.
+  /// Replaces a small file, atomically and durably. Blocks.
   default void replace(String name, String text) throws IOException {
     String next = name + ".new";
     if (exists(next)) {
@@ -80,7 +80,7 @@ public interface Disk {
       }
     }
     rename(next, name);
-    syncDirectory("");
+    syncDirectory(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
   }
 
   /// An open file. Not thread-safe.

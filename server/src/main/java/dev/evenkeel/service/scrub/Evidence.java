@@ -7,8 +7,6 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.Disk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -63,8 +61,7 @@ public final class Evidence {
       }
     }
     disk.createDirectory(DIRECTORY);
-    try (Disk.File file = disk.open(name)) {
-      file.write(0, ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.US_ASCII)));
-    }
+    // A partial file would count as saved, and never be completed.
+    disk.replace(name, text.toString());
   }
 }

@@ -8,12 +8,14 @@ import static dev.evenkeel.simulation.scrub.ScrubbedRegion.key;
 import static dev.evenkeel.simulation.scrub.ScrubbedRegion.request;
 import static dev.evenkeel.simulation.scrub.ScrubbedRegion.set;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.DiskFaults;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
@@ -89,6 +91,29 @@ class ScrubTest {
     assertThat(follower.machine().disk().contents(evidence))
         .asString()
         .contains(HexFormat.of().formatHex(stale));
+    region.assertAllEqual();
+  }
+
+  @Test
+  void failedWriteLeavesNoPartialEvidence() throws IOException {
+    ZonedNode follower = region.followers(table).getFirst();
+    set(follower, item, overwrite("second"));
+    DiskFaults faults = follower.machine().disk().faults();
+    follower.whenReceived(message -> {
+      if (message instanceof ScrubMessage.Poll poll
+          && poll.task() instanceof ScrubMessage.Discard
+          && faults.failed(DiskFaults.Operation.WRITE) == 0) {
+        faults.failNext(DiskFaults.Operation.WRITE);
+      }
+      return message;
+    });
+
+    region.run("StartScrub", "{'TableName':'tab'}");
+
+    assertThat(follower.machine().disk().files())
+        .filteredOn(name -> name.startsWith("evidence/"))
+        .singleElement(STRING)
+        .endsWith(".txt.new");
     region.assertAllEqual();
   }
 
