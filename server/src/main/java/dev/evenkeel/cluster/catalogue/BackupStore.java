@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// `recovery/<id>` for a backup built from the archived log; see [BackupItem]. All methods block.
 ///
 /// The item `last-backup/<table ID>` holds the `created` time of a deleted table's final backup.
+///
+/// A cleaner can pause between deciding that a backup has expired and deleting it. The version of
+/// the backup's record is therefore its fencing token. The cleaner reads the record, claims the
+/// backup's mark, checks its reasons, and then calls [#expire]. Whatever could invalidate those
+/// reasons calls [#touch] afterwards: a restore, the end of the claim, and [#interruptExpiry].
 public final class BackupStore implements JobSource {
   private static final String PREFIX = "backup/";
   private static final String RECOVERY_PREFIX = "recovery/";
@@ -31,10 +36,12 @@ public final class BackupStore implements JobSource {
   private final PagedRecords<Backup> records;
   private final PrefixCache<Backup> cache;
   private final BackupPositionStore positions;
+  private final DeletionMarks marks;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   public BackupStore(SystemTable items) {
     this.items = items;
+    this.marks = new DeletionMarks(items);
     this.records = new PagedRecords<>(items, BackupItem.CODEC);
     this.cache =
         new PrefixCache<>(
@@ -93,6 +100,11 @@ public final class BackupStore implements JobSource {
   /// Returns all backups, oldest first.
   public List<Backup> all() {
     return matching(_ -> true);
+  }
+
+  /// Returns the records of all backups, for [#expire].
+  public List<Stored<Backup>> records() {
+    return cache.all();
   }
 
   /// Returns the backups in a state, oldest first.
@@ -166,12 +178,47 @@ public final class BackupStore implements JobSource {
       Backup next = change.apply(seen.value());
       if (next.equals(seen.value()) || records.replace(key(next), seen, next) != null) {
         listeners.forEach(Runnable::run);
+        if (isGood(seen.value()) && !isGood(next)) {
+          // An expired backup may now be the table's newest good one, which must stay.
+          interruptExpiry(other -> other.table().id() == next.table().id());
+        }
         return next;
       }
     }
   }
 
-  /// Rewrites a backup's record unchanged, so that a concurrent [#change] has to start again.
+  private static boolean isGood(Backup backup) {
+    return backup.state() == Backup.State.AVAILABLE
+        && backup.moment() == null
+        && !backup.isDamaged();
+  }
+
+  /// Deletes a backup unless its record has been written since it was read.
+  ///
+  /// @return whether the backup is deleted, by this call or another
+  public boolean expire(Stored<Backup> seen) {
+    Backup deleted = seen.value().with(Backup.State.DELETED);
+    if (deleted.equals(seen.value()) || records.replace(key(deleted), seen, deleted) != null) {
+      listeners.forEach(Runnable::run);
+      return true;
+    }
+    @Nullable Backup current = find(deleted.id());
+    return current == null || (current.state() == Backup.State.DELETED && !current.hasFailed());
+  }
+
+  /// Makes [#expire] fail for the selected backups that a cleaner is about to delete. Call it after
+  /// a change that may make an expired backup needed again.
+  public void interruptExpiry(Predicate<Backup> isAffected) {
+    for (String id : marks.claimedBackups()) {
+      @Nullable Backup backup = find(id);
+      if (backup != null && isAffected.test(backup)) {
+        var _ = touch(id);
+      }
+    }
+  }
+
+  /// Rewrites a backup's record unchanged, so that a concurrent [#change] has to start again and a
+  /// concurrent [#expire] fails.
   ///
   /// @return false if the backup has been deleted
   public boolean touch(String id) {

@@ -78,9 +78,29 @@ public final class DeletionMarks implements MarkStore {
     if (!Objects.equals(stored == null ? null : stored.value(), seen)) {
       return false;
     }
+    if (seen != null && isClaimedBackup(seen) && (next == null || !isClaimedBackup(next))) {
+      // The claim may be that of a paused cleaner, which nothing could interrupt from now on.
+      var _ = new BackupStore(items).touch(backupId(seen));
+    }
     return next != null
         ? record.replace(stored, next) != null
         : stored == null || record.delete(stored);
+  }
+
+  /// Returns the IDs of the backups that a cleaner is about to delete.
+  List<String> claimedBackups() {
+    return all().stream()
+        .filter(DeletionMarks::isClaimedBackup)
+        .map(DeletionMarks::backupId)
+        .toList();
+  }
+
+  private static boolean isClaimedBackup(Mark mark) {
+    return isBackup(mark.id()) && mark.state() == Mark.State.DELETING;
+  }
+
+  private static String backupId(Mark mark) {
+    return mark.id().substring(BACKUP.length());
   }
 
   private SystemRecord<Mark> record(String id) {

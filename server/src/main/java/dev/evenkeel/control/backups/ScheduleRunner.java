@@ -111,6 +111,7 @@ public final class ScheduleRunner {
     var _ = guard.check();
     T result = change.get();
     onChange();
+    backups.store().interruptExpiry(backup -> !backup.isFinal());
     return result;
   }
 

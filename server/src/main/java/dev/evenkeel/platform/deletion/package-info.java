@@ -22,7 +22,8 @@
 /// - The wait is measured in running time, a counter in the [MarkStore]. It advances only by the
 ///   monotonic clock of a process that is sweeping. Downtime and the wall clock add nothing, and a
 ///   restart loses only the time since the last sweep.
-/// - Once [DeferredDeletion#keep] has succeeded, no deletion of that data begins.
+/// - Once [DeferredDeletion#keep] has succeeded, no deletion of that data begins. A deletion that a
+///   paused process has already begun needs a fencing token, which its deleter provides.
 ///
 /// Not here: why data is no longer needed, and deletions that a client requests.
 @NullMarked

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// by a crashed writer end in `.part` and are ignored.
 public final class FileObjectStore implements ObjectStore {
   private static final String PART = ".part";
+  private static final int ATTEMPTS_MAX = 5;
 
   private final Path root;
   private final DirectoryQuota quota;
@@ -87,17 +90,30 @@ public final class FileObjectStore implements ObjectStore {
   /// @param part the temporary file, in the same directory
   static void write(Path path, Path part, byte[] content) throws IOException {
     Path directory = Objects.requireNonNull(path.getParent(), "object path has no parent");
-    if (!Files.isDirectory(directory)) {
-      DurableDirectories.create(directory);
-    }
-
     try {
-      GradualFiles.write(part, content);
+      create(directory, part, content);
       Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(part);
     }
     DurableDirectories.sync(directory);
+  }
+
+  /// Writes a new file. Another deleter may remove its directories while they are still empty.
+  private static void create(Path directory, Path file, byte[] content) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        if (!Files.isDirectory(directory)) {
+          DurableDirectories.create(directory);
+        }
+        GradualFiles.write(file, content);
+        return;
+      } catch (NoSuchFileException | FileAlreadyExistsException e) {
+        if (attempt == ATTEMPTS_MAX) {
+          throw e;
+        }
+      }
+    }
   }
 
   @Override
@@ -188,6 +204,19 @@ public final class FileObjectStore implements ObjectStore {
       GradualFiles.delete(path(name));
     }
     quota.onDeleted();
+    names.stream().map(name -> path(name).getParent()).distinct().forEach(this::deleteWhileEmpty);
+  }
+
+  /// Empty directories would pile up, and slow down every listing. Those directly under the root
+  /// stay, because they have the permissions.
+  private void deleteWhileEmpty(Path directory) {
+    Path empty = directory;
+    while (empty != null
+        && empty.getNameCount() > root.getNameCount() + 1
+        && Files.isDirectory(empty, LinkOption.NOFOLLOW_LINKS)
+        && empty.toFile().delete()) {
+      empty = empty.getParent();
+    }
   }
 
   @Override

@@ -65,9 +65,17 @@ record ArchivedGroup(ObjectStore archive, ArchiveLayout layout, long group) {
         && archive.list(layout.pairs(group), "").isEmpty();
   }
 
-  void delete() throws IOException {
-    archive.deleteAll(layout.snapshots(group));
-    archive.deleteAll(layout.pairs(group));
-    archive.deleteAll(layout.log(group));
+  /// Returns the names of all objects, in the order in which to delete them.
+  ///
+  /// An object store cannot check a fencing token, and the group may be archived again before a
+  /// paused deleter continues. A deleter therefore lists the objects before it checks that they are
+  /// unneeded, and deletes only those.
+  List<String> objects() throws IOException {
+    List<String> names = new ArrayList<>();
+    for (String directory :
+        List.of(layout.snapshots(group), layout.pairs(group), layout.log(group))) {
+      names.addAll(Listing.names(archive, directory));
+    }
+    return names;
   }
 }

@@ -1,6 +1,7 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
 import dev.evenkeel.data.model.Table;
@@ -11,10 +12,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -26,22 +30,36 @@ record ExpiredBackups(ArchiveContext context, Supplier<List<BackupSchedule>> sch
   /// Grace period for a point-in-time backup, whose target table is created right after it.
   private static final Duration TARGET_TABLE_GRACE = Duration.ofMinutes(1);
 
+  private interface Deleter {
+    void delete(Backup backup) throws IOException;
+  }
+
   /// Deletes the hidden backups through which restores and transfers have passed their items. They
   /// are copies of data that exists elsewhere, so they need no wait.
   void deleteTemporary() {
-    for (Backup backup : context.backups().all()) {
+    for (Stored<Backup> seen : context.backups().records()) {
+      Backup backup = seen.value();
       if (backup.moment() != null
-          && !backup.hasFailed()
+          && backup.state() != Backup.State.DELETED
           && context.trustedTime().hasLasted(backup.createdMillis(), TARGET_TABLE_GRACE)
           && !isInUse(backup)) {
-        delete(backup);
+        var _ = tryDelete(seen);
       }
     }
   }
 
   void sweep(DeferredDeletion deletion) throws IOException {
     List<BackupSchedule> active = schedules.get();
-    List<Backup> all = context.backups().all();
+    // The records are the fencing tokens, so they are read before any mark is claimed.
+    Map<String, Stored<Backup>> records =
+        context.backups().records().stream()
+            .collect(Collectors.toMap(each -> each.value().id(), Function.identity()));
+    List<Backup> all =
+        records.values().stream()
+            .map(Stored::value)
+            .sorted(Comparator.comparing(Backup::id))
+            .toList();
+    Deleter deleter = backup -> delete(Objects.requireNonNull(records.get(backup.id())));
     long now = context.trustedTime().wallMillis();
     List<Candidate> candidates = new ArrayList<>();
     for (Backup backup : all) {
@@ -53,17 +71,18 @@ record ExpiredBackups(ArchiveContext context, Supplier<List<BackupSchedule>> sch
                 DeletionMarks.id(backup),
                 what + " of table " + backup.table().name() + ", from " + time(backup),
                 Candidate.WHOLE,
-                _ -> delete(backup)));
+                _ -> deleter.delete(backup)));
       }
     }
     for (BackupSchedule schedule : active) {
-      candidates.addAll(candidates(schedule, all, now));
+      candidates.addAll(candidates(schedule, all, now, deleter));
     }
     Set<String> existing = all.stream().map(DeletionMarks::id).collect(Collectors.toSet());
     deletion.sweep(DeletionMarks::isBackup, candidates, existing::contains);
   }
 
-  private List<Candidate> candidates(BackupSchedule schedule, List<Backup> all, long now) {
+  private List<Candidate> candidates(
+      BackupSchedule schedule, List<Backup> all, long now, Deleter deleter) {
     List<Backup> expired = schedule.expired(all, now);
     Set<String> expiredIds = expired.stream().map(Backup::id).collect(Collectors.toSet());
     Map<Long, List<Backup>> remaining =
@@ -92,7 +111,7 @@ record ExpiredBackups(ArchiveContext context, Supplier<List<BackupSchedule>> sch
                   verified.add(others.getFirst().id());
                 }
                 if (hasStillExpired(backup)) {
-                  delete(backup);
+                  deleter.delete(backup);
                 }
               }));
     }
@@ -125,17 +144,22 @@ record ExpiredBackups(ArchiveContext context, Supplier<List<BackupSchedule>> sch
     return Instant.ofEpochSecond(backup.createdMillis() / 1_000);
   }
 
+  private void delete(Stored<Backup> seen) throws IOException {
+    if (!tryDelete(seen)) {
+      throw new IOException(
+          "backup "
+              + seen.value().name()
+              + " or its schedule changed during the cleanup; the next cleanup checks it again");
+    }
+  }
+
   /// Does nothing while a job uses the backup. A restore creates its table and then touches the
-  /// backup's record, so either this check sees the table or the restore sees the deletion.
-  private void delete(Backup backup) {
-    context
-        .backups()
-        .change(
-            backup.id(),
-            now -> {
-              context.catalogue().refresh();
-              return isInUse(now) ? now : now.with(Backup.State.DELETED);
-            });
+  /// backup's record, so either this check sees the table or the deletion fails.
+  ///
+  /// @return false if the record has been written since it was read
+  private boolean tryDelete(Stored<Backup> seen) {
+    context.catalogue().refresh();
+    return isInUse(seen.value()) || context.backups().expire(seen);
   }
 
   private boolean isInUse(Backup backup) {

@@ -165,8 +165,9 @@ final class ExpiredHistory {
                       + LostRegion.time(sinceMicros),
                   Candidate.WHOLE,
                   _ -> {
+                    List<String> objects = archive.group(group).objects();
                     if (needs(archive).of(group) == null && !isAnyKept.getAsBoolean()) {
-                      archive.group(group).delete();
+                      archive.objects().delete(objects);
                       deleteGaps(gaps.getOrDefault(group, List.of()));
                     }
                   }));

@@ -76,7 +76,7 @@ record Trim(
     if (first != null) {
       archive.group(group).deleteBefore(first);
     } else {
-      archive.group(group).delete();
+      archive.objects().delete(archive.group(group).objects());
     }
   }
 }

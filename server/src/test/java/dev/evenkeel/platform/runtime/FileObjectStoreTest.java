@@ -34,6 +34,19 @@ class FileObjectStoreTest extends ObjectStoreContract {
   }
 
   @Test
+  void deletesTheDirectoriesThatItEmpties() throws IOException {
+    ObjectStore objects = create();
+    objects.put("log/1/a/1", new byte[] {1});
+    objects.put("log/2/1", new byte[] {1});
+    objects.put("log/2/2", new byte[] {1});
+
+    objects.delete(List.of("log/1/a/1", "log/2/1"));
+
+    assertThat(directory.resolve("archive/log/1")).doesNotExist();
+    assertThat(objects.list("log/", "")).containsExactly("log/2/2");
+  }
+
+  @Test
   void severalNodesCanDeleteTheSameObjects() throws Exception {
     Path backup = directory.resolve("backup");
     for (int run = 0; run < 500; run++) {

@@ -13,9 +13,35 @@ import org.junit.jupiter.api.Tag;
 class ControlPlaneBugsTest extends MutantSuite {
   @Override
   protected List<Mutant> mutants() {
-    return Stream.of(sizeLimits(), catalogue(), health(), ungatedFormats())
+    return Stream.of(sizeLimits(), catalogue(), health(), ungatedFormats(), lateSteps())
         .flatMap(List::stream)
         .toList();
+  }
+
+  private static List<Mutant> lateSteps() {
+    return List.of(
+        mutant("a late cleanup ignores a changed schedule")
+            .patch(
+                "control/backups/ScheduleRunner.java", "backup -> !backup.isFinal()", "_ -> false")
+            .caughtBy(
+                "ExpiredDataTest.aPausedCleanerCannotDeleteABackupWhoseRetentionWasExtended",
+                "daily-1"),
+        mutant("a late cleanup deletes the last backup")
+            .patch(
+                "cluster/catalogue/BackupStore.java",
+                "isGood(seen.value()) && !isGood(next)",
+                "false")
+            .caughtBy(
+                "ExpiredDataTest.aPausedCleanerCannotDeleteABackupThatHasBecomeTheLastOne",
+                "daily-1"),
+        mutant("a late cleanup deletes new history")
+            .patch(
+                "service/archive/ExpiredHistory.java",
+                "archive.objects().delete(objects);",
+                "archive.objects().deleteAll(archive.layout().pairs(group));")
+            .caughtBy(
+                "ExpiredDataTest.aLateDeletionOfEndedHistorySparesWhatWasArchivedSince",
+                "not to be empty"));
   }
 
   private static List<Mutant> sizeLimits() {

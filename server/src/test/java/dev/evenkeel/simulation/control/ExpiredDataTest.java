@@ -18,15 +18,19 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.fault.ObservedObjects;
+import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.simulation.scrub.ScrubbedRegion;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ExpiredDataTest {
   private static final long DAY_MICROS = 86_400_000_000L;
   private static final long WAIT = 60 * SECOND;
+  private static final String CLEANER = ".*archive-cleaner.*";
 
   private final Simulator simulator = new Simulator(1);
   private final ObservedObjects archive = new ObservedObjects();
@@ -51,21 +56,24 @@ class ExpiredDataTest {
     region.archiveAll(archive);
     region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     region.encryption = _ -> () -> keys;
-    Duration often = Duration.ofSeconds(5);
-    region.archiveOptions(
-        new ArchiveOptions(
-            true,
-            new ArchiveOptions.Timing(
-                Duration.ofSeconds(1),
-                Duration.ofMinutes(1),
-                Duration.ofSeconds(2),
-                Duration.ofDays(1),
-                Duration.ofNanos(WAIT),
-                often,
-                Duration.ZERO),
-            1 << 20,
-            1 << 20));
+    region.archiveOptions(options());
     return new Calls(region);
+  }
+
+  private static ArchiveOptions options() {
+    Duration often = Duration.ofSeconds(5);
+    return new ArchiveOptions(
+        true,
+        new ArchiveOptions.Timing(
+            Duration.ofSeconds(1),
+            Duration.ofMinutes(1),
+            Duration.ofSeconds(2),
+            Duration.ofDays(1),
+            Duration.ofNanos(WAIT),
+            often,
+            Duration.ZERO),
+        1 << 20,
+        1 << 20);
   }
 
   @BeforeEach
@@ -304,6 +312,114 @@ class ExpiredDataTest {
     archive.isFull = true;
     expired.prune(list);
     assertThat(backups(calls)).containsExactly("daily-3");
+  }
+
+  @Test
+  void aPausedCleanerCannotDeleteABackupWhoseRetentionWasExtended() {
+    pauseCleanerBeforeItDeletes(other ->
+        okAt(
+            other,
+            "PutBackupSchedule",
+            "{'Name':'daily','Tables':['orders'],'Cron':'rate(1 day)','KeepSeconds':9999999}"));
+
+    assertThat(backups(calls)).containsExactly("daily-1", "daily-2", "daily-3");
+  }
+
+  @Test
+  void aPausedCleanerCannotDeleteABackupThatHasBecomeTheLastOne() {
+    pauseCleanerBeforeItDeletes(other -> {
+      for (String arn :
+          Calls.members(okAt(other, "ListBackups", "{}"), "BackupArn").subList(1, 3)) {
+        okAt(other, "DeleteBackup", "{'BackupArn':'%s'}".formatted(arn));
+      }
+    });
+
+    assertThat(backups(calls)).containsExactly("daily-1");
+  }
+
+  /// Lets the oldest of three backups expire, and pauses the cleaner's node between its last check
+  /// of the schedule and the deletion. The next leader's cleaner waits until the end.
+  ///
+  /// @param meanwhile receives a node that is not paused
+  private void pauseCleanerBeforeItDeletes(Consumer<ZonedNode> meanwhile) {
+    calls.region.join("b");
+    calls.region.join("c");
+    calls.await(() -> calls.region.serves() && new ReplicasAgree(calls.region).isQuiescent());
+    takeThreeBackups();
+    schedule("rate(1 day)", Duration.ofHours(36).toSeconds());
+    String code = Calls.member(expired.list(), "code");
+    Thread[] cleaner = new Thread[1];
+    archive.onRequest = () -> cleaner[0] = isCleaner() ? Thread.currentThread() : cleaner[0];
+    ZonedNode leader = Objects.requireNonNull(calls.region.leader(SystemPartition.ID));
+    calls.send(leader, "DeleteExpiredData", "{'Code':'%s'}".formatted(code), _ -> {});
+    calls.await(
+        "the cleaner has decided", () -> cleaner[0] != null && isIn(cleaner[0], "tryDelete"));
+    leader.machine().pause(5 * SECOND);
+    archive.delay(simulator, CLEANER, WAIT);
+
+    meanwhile.accept(
+        calls.region.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow());
+
+    assertThat(leader.machine().isPaused()).isTrue();
+    calls.await("the cleaner has continued", () -> !isIn(cleaner[0], "tryDelete"));
+  }
+
+  private ClientResponse okAt(ZonedNode node, String operation, String body) {
+    calls.await(() -> {
+      ZonedNode leader = calls.region.leader(SystemPartition.ID);
+      return leader != null && !leader.machine().isPaused();
+    });
+    ClientResponse response = calls.once(node, operation, body);
+    assertThat(response.isOk()).as(response.toString()).isTrue();
+    return response;
+  }
+
+  private static boolean isCleaner() {
+    return Thread.currentThread().getName().matches(CLEANER);
+  }
+
+  private static boolean isIn(Thread thread, String method) {
+    return Arrays.stream(thread.getStackTrace())
+        .anyMatch(frame -> frame.getMethodName().equals(method));
+  }
+
+  @Test
+  void aLateDeletionOfEndedHistorySparesWhatWasArchivedSince() {
+    calls.stopRegion();
+    calls.region.archiveOptions(options().recoverableTablesOnly());
+    calls.startRegion();
+    calls.create("ended");
+    calls.recovery("ended", true);
+    String pairs =
+        "/pairs/%016x/"
+            .formatted(
+                Long.parseLong(
+                    Calls.member(calls.ok("ListPartitions", Calls.named("ended")), "partition")));
+    snapshot();
+    List<String> old = archive.names(pairs);
+    calls.recovery("ended", false);
+    var _ = expired.list();
+    calls.advanceClocksTo(3 * DAY_MICROS);
+    String code = Calls.member(expired.list(), "code");
+    CompletableFuture<Void> resumed = new CompletableFuture<>();
+    boolean[] isPaused = new boolean[1];
+    archive.beforeDeletion =
+        name -> {
+          if (isCleaner() && name.contains(pairs)) {
+            isPaused[0] = true;
+            resumed.join();
+          }
+        };
+    calls.ok("DeleteExpiredData", "{'Code':'%s'}".formatted(code));
+    calls.await("the cleaner has decided", () -> isPaused[0]);
+    calls.recovery("ended", true);
+    snapshot();
+    List<String> since = archive.names(pairs).stream().filter(name -> !old.contains(name)).toList();
+
+    resumed.complete(null);
+    var _ = expired.list();
+
+    assertThat(archive.names(pairs)).isNotEmpty().isEqualTo(since);
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// An object store that counts requests, and can be unreachable or full.
@@ -29,6 +30,9 @@ public final class ObservedObjects implements ObjectStore {
 
   /// Runs before each request, and may block.
   public Runnable onRequest = () -> {};
+
+  /// Receives each name or directory before it is deleted, and may block.
+  public Consumer<String> beforeDeletion = _ -> {};
 
   public long puts;
   public long gets;
@@ -115,12 +119,14 @@ public final class ObservedObjects implements ObjectStore {
 
   @Override
   public void delete(List<String> names) throws IOException {
+    names.forEach(beforeDeletion);
     request().delete(names);
   }
 
   @Override
   public void deleteAll(String directory) throws IOException {
     lists++;
+    beforeDeletion.accept(directory);
     request().deleteAll(directory);
   }
 }
