@@ -264,9 +264,12 @@ final class GroupArchiver {
   /// split children.
   private void giveUp(StorageReplica leader, ArchiveRequirement requirement) throws IOException {
     snapshotReason = SnapshotReason.TO_RESUME;
-    if (leader.state().isSplit() && !hasEnd) {
-      write(gap(leader, requirement, Gap.OPEN));
-      hasEnd = true;
+    if (leader.state().isSplit()) {
+      if (!hasEnd) {
+        write(gap(leader, requirement, Gap.OPEN));
+        hasEnd = true;
+      }
+      // Each election adds an entry even to an ended log, and the parent's drop waits for it.
       position.adopt(position.get().plusLog(leader.state().appliedSlot(), 0, null, 0));
     }
   }

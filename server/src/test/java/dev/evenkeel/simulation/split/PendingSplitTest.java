@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.engine.paxos.Message;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
@@ -75,6 +76,38 @@ class PendingSplitTest {
     calls.region.whenReceived(message -> message);
 
     awaitNoParent();
+  }
+
+  /// The second parent has no snapshot and no archived parent, so its archiver gives up on it.
+  @Test
+  void aParentWithoutAnArchivedLogIsNotHeldUpByAnElection() {
+    calls.create(
+        "tab", ",'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}");
+    calls.ok("SplitPartition", "{'TableName':'tab','At':'c000'}");
+    calls.sleep(2 * Calls.SECOND);
+    long group =
+        Long.parseLong(Calls.member(calls.ok("ListPartitions", Calls.named("tab")), "partition"));
+    calls.ok("SplitPartition", "{'TableName':'tab','At':'8000'}");
+    calls.sleep(2 * Calls.SECOND);
+    calls.recovery("tab", true);
+    calls.sleep(2 * Calls.SECOND);
+    StorageReplica first = leaderOf(group);
+
+    do {
+      StorageReplica leader = leaderOf(group);
+      leader.step(now -> leader.participant().resign(now));
+      calls.sleep(Calls.SECOND);
+    } while (leaderOf(group) != first);
+
+    calls.await("the archive needs nothing more", () -> !first.progress().archived().isBehind());
+  }
+
+  private StorageReplica leaderOf(long parent) {
+    return calls.region.nodes().stream()
+        .map(node -> Objects.requireNonNull(Objects.requireNonNull(node.storage()).replica(parent)))
+        .filter(replica -> replica.participant().leads())
+        .findFirst()
+        .orElseThrow();
   }
 
   private void awaitNoParent() {

@@ -84,6 +84,14 @@ class SplitBugsTest extends MutantSuite {
                 "participant.requestReports(now);",
                 "")
             .caughtBy("PendingSplitTest.theParentIsDroppedAfterLostReports", "the parent is gone"),
+        mutant("waits for the archive of a parent's later election")
+            .patch(
+                "service/archive/GroupArchiver.java",
+                "if (leader.state().isSplit()) {",
+                "if (leader.state().isSplit() && !hasEnd) {")
+            .caughtBy(
+                "PendingSplitTest.aParentWithoutAnArchivedLogIsNotHeldUpByAnElection",
+                "the archive needs nothing more"),
         mutant("deletes the children's items with their parent")
             .patch(
                 "replication/storagenode/ReplicaLifecycle.java",
