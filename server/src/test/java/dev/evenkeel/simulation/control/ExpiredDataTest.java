@@ -354,7 +354,7 @@ class ExpiredDataTest {
     calls.send(leader, "DeleteExpiredData", "{'Code':'%s'}".formatted(code), _ -> {});
     calls.await(
         "the cleaner has decided", () -> cleaner[0] != null && isIn(cleaner[0], "tryDelete"));
-    leader.machine().pause(5 * SECOND);
+    leader.machine().pause(SECOND);
     archive.delay(simulator, CLEANER, WAIT);
 
     meanwhile.accept(
