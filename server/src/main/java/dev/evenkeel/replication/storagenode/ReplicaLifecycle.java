@@ -218,7 +218,7 @@ final class ReplicaLifecycle {
       @Nullable ReplicaState state = copied == null ? null : ReplicaState.decode(group, copied);
       // The source offers the copy again.
       boolean isEarly = state != null && awaitsSplit(state.partition());
-      if (closed || isEarly || has(group)) {
+      if (closed || isEarly || has(group) || deleted.contains(group)) {
         return;
       }
       try (Batch batch = context.store().batch()) {

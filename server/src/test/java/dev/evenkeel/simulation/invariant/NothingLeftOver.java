@@ -1,6 +1,5 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.paxos.Configuration;
@@ -48,14 +47,23 @@ public record NothingLeftOver(FaultTarget region, RetentionLimits retention) {
       return "no process is running";
     }
     Map<Long, Configuration> led = new TreeMap<>();
-    running.stream()
-        .flatMap(process -> process.nodes().replicas().stream())
+    List<StorageReplica> all =
+        running.stream().flatMap(process -> process.nodes().replicas().stream()).toList();
+    all.stream()
         .filter(StorageReplica::serves)
         .forEach(leader -> led.put(leader.group(), leader.configuration()));
     for (Database process : running) {
       for (StorageNode node : process.nodes()) {
         for (StorageReplica replica : node.replicas()) {
-          String problem = problem(replica, node, led.get(replica.group()), process.catalogue());
+          long table = replica.partition().table();
+          boolean isDeleted =
+              !ReservedGroups.has(table) && process.catalogue().partitioning(table) == null;
+          String problem =
+              isDeleted && !isKeptForStream(replica, all)
+                  ? "belongs to no table"
+                  : replica.state().isSplit()
+                      ? (isDeleted || hasStream(replica) ? "" : "is a split parent")
+                      : problem(node, led.get(replica.group()));
           if (!problem.isEmpty()) {
             return "group %d on %d %s: %s"
                 .formatted(replica.group(), node.self(), problem, replica);
@@ -66,22 +74,20 @@ public record NothingLeftOver(FaultTarget region, RetentionLimits retention) {
     return "";
   }
 
+  /// The partitions of a deleted table lose their items, and all stay until its streams expire.
+  private boolean isKeptForStream(StorageReplica replica, List<StorageReplica> all) {
+    return (replica.state().isSplit() || replica.schema().isRetired())
+        && all.stream()
+            .anyMatch(
+                each -> each.partition().table() == replica.partition().table() && hasStream(each));
+  }
+
+  private boolean hasStream(StorageReplica replica) {
+    return !new StreamRetention(retention).isDoneWith(replica);
+  }
+
   /// @param members according to the group's leader, or null if it has none
-  private String problem(
-      StorageReplica replica,
-      StorageNode node,
-      @Nullable Configuration members,
-      Catalogue catalogue) {
-    if (replica.state().isSplit()) {
-      return new StreamRetention(retention).isDoneWith(replica) ? "is a split parent" : "";
-    }
-    long table = replica.partition().table();
-    // A retired partition keeps the stream of a deleted table.
-    if (!ReservedGroups.has(table)
-        && catalogue.partitioning(table) == null
-        && !replica.schema().isRetired()) {
-      return "belongs to no table";
-    }
+  private static String problem(StorageNode node, @Nullable Configuration members) {
     if (members == null) {
       return "has no leader";
     }
