@@ -132,6 +132,11 @@ public final class Healer implements AutoCloseable {
     return groups;
   }
 
+  /// Whether the last pass left groups that need a step in the next one.
+  public boolean hasActiveGroups() {
+    return hasActiveGroups;
+  }
+
   /// Whether the node is about to join a group that this node leads.
   boolean isJoining(long group, long member) {
     return Long.valueOf(member).equals(joining.get(group));

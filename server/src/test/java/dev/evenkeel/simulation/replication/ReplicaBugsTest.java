@@ -345,7 +345,7 @@ class ReplicaBugsTest extends MutantSuite {
         mutant("keeps polling a group that only waits")
             .patch(
                 "replication/storagenode/Healer.java", "if (onlyWaits(replica, now))", "if (false)")
-            .caughtBy("StandInTest.idlePartitionSendsFewMessagesWhileItWaits", "to be less than"),
+            .caughtBy("StandInTest.idlePartitionDoesLittleWorkWhileItWaits", "the healer rests"),
         mutant("takes back a stale member before it has caught up")
             .patch(
                 "replication/storagenode/Healer.java",

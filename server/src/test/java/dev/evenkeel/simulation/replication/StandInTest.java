@@ -525,7 +525,7 @@ class StandInTest {
   }
 
   @Test
-  void idlePartitionSendsFewMessagesWhileItWaits() {
+  void idlePartitionDoesLittleWorkWhileItWaits() {
     start(region -> {
       region.scrubOptions(ZonedRegion.DAILY_SCRUB);
       region.rebuildAfter(Duration.ofHours(1));
@@ -544,9 +544,12 @@ class StandInTest {
       });
     }
 
-    calls.sleep(60 * SECOND);
+    calls.sleep(9 * SECOND);
 
-    assertThat(received).hasSizeLessThan(60);
+    assertThat(requireNonNull(requireNonNull(calls.region.leader(group)).storage()))
+        .matches(leader -> !leader.healer().hasActiveGroups(), "the healer rests");
+    // A round of reconciliation takes 3 seconds. Each of three members exchanges four messages.
+    assertThat(received).hasSizeLessThanOrEqualTo(4 * 3 * 4);
   }
 
   @Test
