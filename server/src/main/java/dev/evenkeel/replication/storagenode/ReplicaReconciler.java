@@ -45,7 +45,7 @@ final class ReplicaReconciler {
 
   // The most replicas per heartbeat: in routine exchanges, in exchanges that go first, and in
   // comparisons with the map.
-  private static final int ROUTINE_MAX = 3;
+  private static final int ROUTINE_MAX = 1;
   private static final int UNFINISHED_MAX = 30;
   private static final int COMPARED_MAX = 300;
 

@@ -45,14 +45,14 @@ class IdleRegionTest {
     assertThat(eachSecond).isBetween(heartbeats, heartbeats + OTHER_TIMERS);
   }
 
-  /// Without a limit, a round of 30 seconds would reconcile 20 replicas per second on each node.
+  /// Without a limit, a round of 30 seconds would reconcile 10 replicas per second on each node.
   @Test
   void manyIdleGroupsSendALimitedNumberOfMessages() {
     Calls calls =
         Calls.start(
             1,
             NODES,
-            600,
+            300,
             region -> {
               region.storage(StorageOptions.DEFAULT);
               region.scrubOptions(ZonedRegion.DAILY_SCRUB);
@@ -69,8 +69,8 @@ class IdleRegionTest {
 
     calls.sleep(30 * OneGroup.SECOND);
 
-    // Ten replicas per second each exchange two messages with two peers.
-    assertThat(messages[0] / 30.0 / NODES).as("messages per second and node").isBetween(30.0, 41.0);
+    // At each heartbeat, one replica exchanges two messages with two peers.
+    assertThat(messages[0] / 30.0 / NODES).as("messages per second and node").isBetween(10.0, 14.0);
   }
 
   private long timers() {
