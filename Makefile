@@ -20,9 +20,11 @@ UPGRADED := chaos/target/surefire-reports/*.UpgradeTest-output.txt
 SOAKED := chaos/target/soak
 # With its defaults, the optimizing JIT compiler takes over a third of the CPU time of a run of a few minutes. These
 # options make it compile fewer methods and inline less. Only Linux has transparent huge pages.
+ONE_THREAD := -XX:+UseSerialGC -Xms1g $(if $(filter Linux,$(shell uname)),-XX:+UseTransparentHugePages)
 SHORT_RUN := -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:FreqInlineSize=50 \
-  -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:-DoEscapeAnalysis \
-  -XX:+UseSerialGC -Xms1g $(if $(filter Linux,$(shell uname)),-XX:+UseTransparentHugePages)
+  -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:-DoEscapeAnalysis $(ONE_THREAD)
+# In a search of half an hour or more, the compiler's work pays off.
+SEARCH_RUN = $(if $(shell test 0$(MINUTES) -ge 30 2>/dev/null && echo long),$(ONE_THREAD),$(SHORT_RUN))
 CHAOS := $(MAVEN) test -pl chaos -am $(SELECTED) $(if $(SEED),-Dchaos.seed=$(SEED)) $(if $(LONG),-Dchaos.long=true) \
   $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)) $(if $(CORES),-Dchaos.cores=$(CORES)) \
   -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
@@ -127,7 +129,7 @@ simulator:
 	@$(MAVEN) --quiet -pl server test-compile dependency:build-classpath -Dmdep.outputFile=target/libraries
 
 simulate: simulator ## simulate with fresh seeds for MINUTES=10; SCENARIO=name SEED=n repeats a failure; see docs/internals/testing.md
-	@cd server && $(SIMULATOR_JAVA) -ea -Xmx2g $(SHORT_RUN) -XX:+ExitOnOutOfMemoryError \
+	@cd server && $(SIMULATOR_JAVA) -ea -Xmx2g $(SEARCH_RUN) -XX:+ExitOnOutOfMemoryError \
 	  $(foreach name,SCENARIO EXCEPT MINUTES COVER JOBS FROM SEED FAULTS UNTIL,'-Dsimulate.$(name)=$($(name))') \
 	  -Dsimulate.COMMIT=$$(test -n "$$(git status --porcelain $(SIMULATED))" || git log -1 --format=%h --abbrev=12 $(SIMULATED)) \
 	  dev.evenkeel.simulation.seeds.SeedRunner ../checks/failing-seeds.txt
