@@ -140,7 +140,7 @@ time-to-catch: simulator ## time how long fresh seeds take to catch each all-fea
 model: ## model-check the TLA+ specification and its mutants; see spec/README.md
 	./spec/run --jobs $(or $(JOBS),1) $(if $(LONG),--long) $(if $(IF_CHANGED),--if-changed)
 
-mutants: package ## inject known bugs one at a time; each must be caught, and the report shows by which check; SEARCH=1 searches for new seeds
+mutants: package ## inject known bugs one at a time; each must be caught, and the report shows by which check; SEARCH=1 saves the seeds that had to be found again
 	@rm -f $(CAUGHT)
 	@$(MAVEN) test -pl chaos -am -Dtests.included=mutants $(SELECTED) $(if $(SEARCH),-Dmutants.search=true) \
 	  -Dtest.jvm.tuning='$(SHORT_RUN)'; \

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /// The mutants of one area. The name of a subclass ends in `BugsTest`.
 ///
-/// `-Dmutants.only=REGEX` selects mutants by name. With `-Dmutants.search=true`, a seed that no
-/// longer catches its mutant is replaced in the subclass's source.
+/// `-Dmutants.only=REGEX` selects mutants by name. If a seed no longer catches its mutant, the
+/// following ones are tried. With `-Dmutants.search=true`, the one that does is saved in the source.
 public abstract class MutantSuite {
   protected abstract List<Mutant> mutants();
 
