@@ -53,6 +53,16 @@ public interface Authenticator {
     }
   }
 
+  /// Returns the service that a request claims to be signed for, or null if it has no well-formed
+  /// signature.
+  static @Nullable String claimedService(RequestHead head) {
+    try {
+      return SignatureParser.read(head).service();
+    } catch (ApiException _) {
+      return null;
+    }
+  }
+
   /// Returns the time on the client's clock, or null if the request has none in the SDKs' format.
   static @Nullable Instant claimedTime(RequestHead head) {
     @Nullable String sent = head.header("x-amz-date");

@@ -42,6 +42,9 @@ final class MediaTypes {
 
   /// Returns the response media type for a request with this `Content-Type`.
   static byte[] forResponse(@Nullable String contentType) {
+    if (contentType != null && contentType.startsWith(JSON_TEXT)) {
+      return JSON;
+    }
     return AMZ_JSON_1_1_TEXT.equals(contentType) ? AMZ_JSON_1_1 : AMZ_JSON;
   }
 

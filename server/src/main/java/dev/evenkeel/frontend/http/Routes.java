@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +32,20 @@ final class Routes {
       ("{\"__type\":\"com.amazon.coral.service#AccessDeniedException\",\"message\":\"This server has"
               + " no access keys and rejects requests from this Origin. Allow it with --cors-origin.\"}\n")
           .getBytes(StandardCharsets.US_ASCII);
+
+  /// The services that a request may be signed for.
+  private static final Set<String> SERVICES =
+      Set.of("dynamodb", "application-autoscaling", "lambda", "kms", "iam", "sts");
+
+  /// An error in the form of S3 and of AWS's query protocol, for a request to any other service.
+  private static final byte[] OTHER_SERVICE =
+      "<Error><Code>NotImplemented</Code><Message>This service is not supported: Evenkeel serves only DynamoDB's API. Give the client of any other service its own endpoint.</Message></Error>\n"
+          .getBytes(StandardCharsets.US_ASCII);
+
   private static final int OK = 200;
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
+  private static final int NOT_IMPLEMENTED = 501;
 
   /// The signature of a body of at least this size is verified off the event loop.
   private static final int OFFLOADED_HASH_BYTES_MIN = 256 << 10;
@@ -85,6 +97,8 @@ final class Routes {
         new Call(exchange, selected.dispatcher(), target)
             .serve(head, body, selected.gate().authenticator());
       }
+    } else if (isForOtherService(head)) {
+      exchange.respond(NOT_IMPLEMENTED, MediaTypes.XML, OTHER_SERVICE);
     } else if (method.equals(HttpMethod.POST) && isQuery(head)) {
       query(exchange, head, body, backend.gate());
     } else if (method.equals(HttpMethod.POST) && head.path().equals(ConsolePages.API)) {
@@ -115,6 +129,11 @@ final class Routes {
     return isRead(method)
         ? pages.serve(exchange, head)
         : method.equals(HttpMethod.POST) && pages.serveAction(exchange, head.path(), head.query());
+  }
+
+  private static boolean isForOtherService(ParsedHead head) {
+    @Nullable String service = Authenticator.claimedService(head);
+    return service != null && !SERVICES.contains(service);
   }
 
   private static boolean isRead(HttpMethod method) {

@@ -97,6 +97,24 @@ class HttpEndpointTest {
   }
 
   @Test
+  void requestForAnotherServiceIsNotImplemented() throws IOException {
+    Socket client = connect(open(true));
+    write(
+        client,
+        """
+        PUT /bucket HTTP/1.1\r
+        Host: localhost\r
+        Content-Length: 0\r
+        X-Amz-Date: 20270101T000000Z\r
+        Authorization: AWS4-HMAC-SHA256 Credential=any/20270101/local/s3/aws4_request, SignedHeaders=host, Signature=00\r
+        \r
+        """);
+    HttpReply reply = read(client);
+    assertThat(reply.status()).isEqualTo(501);
+    assertThat(reply.text()).contains("<Code>NotImplemented</Code>");
+  }
+
+  @Test
   void halfClosedClientGetsItsResponse() throws IOException {
     Socket client = connect(open(true));
     write(client, HttpHarness.post("Later", "1"));
