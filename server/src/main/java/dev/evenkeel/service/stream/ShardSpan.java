@@ -83,6 +83,11 @@ record ShardSpan(
     return ChangePosition.endOf(start).max(page.trimmed());
   }
 
+  /// Returns the `StartingSequenceNumber`.
+  String firstNumber(ChangesPage advertised) {
+    return numberBefore(horizon(advertised).next().min(new ChangePosition(end, 0)));
+  }
+
   /// Returns the sequence number of the record at a position.
   String numberAt(ChangePosition position) {
     return new SequenceNumber(position, false, partition).text();

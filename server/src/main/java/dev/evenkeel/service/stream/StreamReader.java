@@ -17,6 +17,7 @@ import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.deletion.TrustedTime;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.memory.HeapCache;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -271,7 +272,7 @@ public final class StreamReader {
   private Shard describe(TableStream stream, ShardSpan shard, ChangesPage advertised) {
     ChangePosition horizon = shard.horizon(advertised);
     if (!shard.isClosed()) {
-      return new Shard(shard.id(), shard.parent(), shard.numberBefore(horizon.next()), null);
+      return new Shard(shard.id(), shard.parent(), shard.firstNumber(advertised), null);
     }
     ChangePosition end = new ChangePosition(shard.end(), 0);
     ChangePosition last =
@@ -279,7 +280,7 @@ public final class StreamReader {
     return new Shard(
         shard.id(),
         shard.parent(),
-        shard.numberBefore(horizon.next().min(end)),
+        shard.firstNumber(advertised),
         last.compareTo(horizon) > 0 ? shard.numberAt(last) : shard.numberBefore(end));
   }
 
@@ -362,7 +363,7 @@ public final class StreamReader {
       long millis) {
     if (start == Start.AT_TIMESTAMP && millis > clock.wallMillis()) {
       throw ApiException.validation(
-          "One or more parameter values were invalid: Timestamp cannot be in the future");
+          "One or more parameter values were invalid: Timestamp parameter cannot be greater than the current timestamp");
     }
     long group = group(stream, shardId);
     ChangePosition after =
@@ -401,6 +402,15 @@ public final class StreamReader {
     @Nullable ShardSpan shard = shard(stream, group, shardId, page);
     @Nullable SequenceNumber number = text == null ? null : SequenceNumber.parse(text);
     if (number == null || shard == null || !shard.has(number, page.applied())) {
+      // Some consumers subtract one from `StartingSequenceNumber`, which AWS accepts.
+      ChangesPage advertised = advertised(group);
+      if (shard != null
+          && new BigInteger(shard.firstNumber(advertised))
+              .subtract(BigInteger.ONE)
+              .toString()
+              .equals(text)) {
+        return shard.horizon(advertised);
+      }
       throw ApiException.validation("Invalid SequenceNumber for the shard");
     }
     ChangePosition position = number.position();

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.NewTable;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -390,6 +391,17 @@ final class StreamsTest {
   }
 
   @Test
+  void readsShardFromJustBelowItsStartingSequenceNumber() {
+    createWith("KEYS_ONLY");
+    String arn = arn();
+    put("a", 1);
+    String first = found(Pattern.compile("'StartingSequenceNumber':'([^']*)'"), describe(arn));
+    BigInteger below = new BigInteger(first).subtract(BigInteger.ONE);
+    String after = iterator(arn, "'AFTER_SEQUENCE_NUMBER','SequenceNumber':'" + below + "'");
+    assertThat(all(SEQUENCE, records(after, ""))).hasSize(1);
+  }
+
+  @Test
   void closedShardEndsWithItsLastRecord() {
     createWith("KEYS_ONLY");
     String arn = arn();
@@ -421,11 +433,11 @@ final class StreamsTest {
     String shard = found(SHARD, describe(arn()));
     assertThat(records(iterator(arn(), "'AT_TIMESTAMP','Timestamp':1.5"), "")).contains("'S':'a'");
     assertThat(iteratorRejection(arn(), shard, "'AT_TIMESTAMP','Timestamp':9e10"))
-        .endsWith("Timestamp cannot be in the future");
+        .endsWith("Timestamp parameter cannot be greater than the current timestamp");
     assertThat(iteratorRejection(arn(), shard, "'AT_TIMESTAMP'"))
-        .endsWith("Timestamp cannot be null");
+        .endsWith("Valid timestamp must be provided when the iterator type is AT_TIMESTAMP");
     assertThat(iteratorRejection(arn(), shard, "'LATEST','Timestamp':1"))
-        .contains("Timestamp should not be specified");
+        .contains("Timestamp should not be passed");
   }
 
   @Test

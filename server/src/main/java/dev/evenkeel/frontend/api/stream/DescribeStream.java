@@ -60,7 +60,12 @@ final class DescribeStream implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
-    int limit = StreamShapes.limit(request, LIMIT, Limits.DESCRIBE_STREAM_SHARDS_MAX);
+    int limit =
+        StreamShapes.limit(
+            request,
+            LIMIT,
+            Limits.DESCRIBE_STREAM_SHARDS_MAX,
+            "cannot be greater than the maximum:");
     TableStream stream = streams.stream(request.need(STREAM_ARN));
     @Nullable String start = request.get(START);
     @Nullable Members filter = request.get(FILTER);

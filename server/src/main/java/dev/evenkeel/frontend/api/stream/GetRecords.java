@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.stream;
 
 import dev.evenkeel.cluster.message.ChangeRecord;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Caller;
@@ -53,12 +52,9 @@ final class GetRecords implements Operation.WithCaller {
   @Override
   public Response run(Members request, Caller caller) {
     ResponseBudget budget = caller.budget();
-    int limit = request.get(LIMIT, Limits.GET_RECORDS_MAX);
-    if (limit > Limits.GET_RECORDS_MAX) {
-      throw ApiException.validation(
-          "One or more parameter values were invalid: Limit should be less than or equal to "
-              + Limits.GET_RECORDS_MAX);
-    }
+    int limit =
+        StreamShapes.limit(
+            request, LIMIT, Limits.GET_RECORDS_MAX, "should be less than or equal to");
     String iterator = request.need(ITERATOR);
     StreamReader.Records read =
         streams.records(iterator, limit, budget.reservePage(StreamReader.BYTES_MAX));

@@ -62,6 +62,10 @@ final class GetShardIterator implements Operation.Blocking {
         SEQUENCE_NUMBER,
         start == StreamReader.Start.AT_SEQUENCE_NUMBER
             || start == StreamReader.Start.AFTER_SEQUENCE_NUMBER);
+    if (start == StreamReader.Start.AT_TIMESTAMP && request.get(TIMESTAMP, 0L) == 0) {
+      throw StreamShapes.invalid(
+          "Valid timestamp must be provided when the iterator type is AT_TIMESTAMP");
+    }
     checkPresence(request, TIMESTAMP, start == StreamReader.Start.AT_TIMESTAMP);
     @Nullable TableStream stream = streams.find(request.need(STREAM_ARN));
     if (stream == null) {
@@ -85,12 +89,9 @@ final class GetShardIterator implements Operation.Blocking {
 
   private static void checkPresence(Members request, Member<?> member, boolean isNeeded) {
     if (isNeeded != request.has(member)) {
-      throw ApiException.validation(
-          "One or more parameter values were invalid: "
-              + member.name()
-              + (isNeeded
-                  ? " cannot be null"
-                  : " should not be specified when ShardIteratorType is " + request.need(TYPE)));
+      throw StreamShapes.invalid(
+          member.name()
+              + (isNeeded ? " cannot be null" : " should not be passed for this iterator type"));
     }
   }
 }

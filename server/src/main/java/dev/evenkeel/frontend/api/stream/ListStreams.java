@@ -47,7 +47,12 @@ final class ListStreams implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
-    int limit = StreamShapes.limit(request, LIMIT, Limits.LIST_STREAMS_MAX);
+    int limit =
+        StreamShapes.limit(
+            request,
+            LIMIT,
+            Limits.LIST_STREAMS_MAX,
+            "cannot be greater than the maximum allowed size:");
     List<TableStream> after =
         streams.streams(request.get(TABLE_NAME), request.get(START)).stream()
             .limit(limit + 1L)

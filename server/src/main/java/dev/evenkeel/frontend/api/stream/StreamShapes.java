@@ -1,9 +1,9 @@
 package dev.evenkeel.frontend.api.stream;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
-import dev.evenkeel.frontend.api.wire.ValidationMessages;
 
 /// The service name and shapes shared by the stream operations.
 final class StreamShapes {
@@ -19,14 +19,17 @@ final class StreamShapes {
   private StreamShapes() {}
 
   /// Validates and returns the requested limit, which defaults to `max`.
-  static int limit(Members request, Member<Integer> parameter, int max) {
+  ///
+  /// @param rule the operation's wording of the limit, which `max` follows
+  static int limit(Members request, Member<Integer> parameter, int max, String rule) {
     int limit = request.get(parameter, max);
     if (limit > max) {
-      throw ValidationMessages.ofConstraint(
-          Integer.toString(limit),
-          parameter.name(),
-          "Member must have value less than or equal to " + max);
+      throw invalid("Limit " + rule + " " + max);
     }
     return limit;
+  }
+
+  static ApiException invalid(String problem) {
+    return ApiException.validation("One or more parameter values were invalid: " + problem);
   }
 }
