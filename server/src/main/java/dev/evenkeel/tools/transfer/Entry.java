@@ -42,10 +42,43 @@ record Entry(
     if (item == null) {
       throw new SyntaxException(problem);
     }
+    if (hasUnpairedSurrogate(item)) {
+      // The server would store a question mark in its place.
+      throw new SyntaxException("invalid Unicode: a string has half of a surrogate pair");
+    }
     long bytes = SizeLimits.bytesMin(item);
     if (bytes > Limits.ITEM_BYTES_MAX) {
       throw new SyntaxException(SizeLimits.TOO_LARGE);
     }
     return new Valid(item, KeyText.of(item, table), bytes);
+  }
+
+  private static boolean hasUnpairedSurrogate(AttributeValue value) {
+    return switch (value) {
+      case AttributeValue.S(String text) -> hasUnpairedSurrogate(text);
+      case AttributeValue.SS(var texts) -> texts.stream().anyMatch(Entry::hasUnpairedSurrogate);
+      case AttributeValue.L(var values) -> values.stream().anyMatch(Entry::hasUnpairedSurrogate);
+      case AttributeValue.M(var members) -> {
+        for (var member : members.entrySet()) {
+          if (hasUnpairedSurrogate(member.getKey()) || hasUnpairedSurrogate(member.getValue())) {
+            yield true;
+          }
+        }
+        yield false;
+      }
+      default -> false;
+    };
+  }
+
+  private static boolean hasUnpairedSurrogate(String text) {
+    int at = 0;
+    while (at < text.length()) {
+      int point = text.codePointAt(at);
+      if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+        return true;
+      }
+      at += Character.charCount(point);
+    }
+    return false;
   }
 }
