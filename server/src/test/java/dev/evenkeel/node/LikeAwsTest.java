@@ -37,7 +37,8 @@ class LikeAwsTest {
   /// Most tests have an initial table of their own, which saves the time of its creation.
   @BeforeAll
   static void start() throws Exception {
-    for (String name : "indexes vectors expiring classes insights backed source".split(" ", -1)) {
+    for (String name :
+        "indexes vectors expiring classes insights backed source guarded".split(" ", -1)) {
       define(name, NewTable.of(name, "p:S"));
     }
     define("lagging", NewTable.of("lagging", "p:S").global("values", "v:S", "ALL"));
@@ -134,8 +135,29 @@ class LikeAwsTest {
   }
 
   @Test
+  void twoPolicyChangesInARowFail() {
+    String arn = "arn:aws:dynamodb:local:000000000000:table/guarded";
+    String policy =
+        "{'Version':'2012-10-17','Statement':[{'Effect':'Allow','Principal':{'AWS':'arn:aws:iam::000000000000:root'},'Action':'dynamodb:GetItem','Resource':'"
+            + arn
+            + "'}]}";
+    client
+        .call(
+            "PutResourcePolicy",
+            "{'ResourceArn':'%s','Policy':'%s'}".formatted(arn, policy.replace("'", "\\'")))
+        .ok();
+    assertFails(
+        client.call("DeleteResourcePolicy", "{'ResourceArn':'" + arn + "'}"),
+        IN_USE,
+        "pending previous resource-based policy update");
+  }
+
+  @Test
   void twoIndexesInARowFail() {
     addIndex("one").ok();
+    assertFails(addIndex("one"), IN_USE, "Index is being created");
+    assertFails(
+        call("Scan", "indexes", "'IndexName':'one'"), INVALID, "does not have the specified index");
     assertFails(addIndex("two"), LIMIT, "Only 1 online index");
     assertFails(call("DeleteTable", "indexes", ""), IN_USE, "while indexes are being created");
 

@@ -51,7 +51,7 @@ class RecordedErrorsTest {
           GetItem | {'TableName':'arn:aws:dynamodb:local:000000000000:chair/things','Key':KEY} | chair/things' at 'tableName' failed to satisfy constraint: Invalid resource type
           TransactGetItems | {'TransactItems':[{'Get':{'TableName':FOREIGN,'Key':KEY}}]} | at 'transactItems.1.member.get.tableName' failed to satisfy constraint: Invalid AWS region
           Scan | {'TableName':FOREIGN} | Invalid AWS region
-          BatchGetItem | {'RequestItems':{FOREIGN:{'Keys':[KEY]}}} | Invalid AWS region
+          BatchGetItem | {'RequestItems':{FOREIGN:{'Keys':[KEY]}}} | Valid resource name or resource arn must be given
           BatchGetItem | {'RequestItems':{'missing':{'Keys':[KEY,KEY]}}} | contains duplicates
           BatchWriteItem | {'RequestItems':{'missing':[{'DeleteRequest':{'Key':KEY}},{'DeleteRequest':{'Key':KEY}}]}} | contains duplicates
           Query | {'TableName':'things','IndexName':'local','Select':'ALL_ATTRIBUTES','KeyConditionExpression':'p = :v','FilterExpression':'v = :v','ExpressionAttributeValues':{':v':{'S':'a'}}} | does not project one or more filter attributes

@@ -41,7 +41,7 @@ class RequestsTest extends TestServerFixture {
     expected.put(
         "GetItem {'TableName':'things','ConsistentRead':true,'Key':" + key("9") + "}", "0 0 1");
     expected.put("Query " + query("p", "a", ",'FilterExpression':'v = :v'"), "3 0 0.5");
-    expected.put("Scan {'TableName':'things','Limit':2}", "2 2 0.5");
+    expected.put("Scan {'TableName':'things','Limit':2}", "2 2 1.5");
     expected.put(
         "BatchGetItem {'RequestItems':{'things':{'Keys':[%s,%s,%s]}}}"
             .formatted(key("1"), key("2"), key("9")),

@@ -131,7 +131,7 @@ class VectorApiTest {
           'PAY_PER_REQUEST' | 'PROVISIONED','ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1} | only supported for PAY_PER_REQUEST tables
           'Dimensions':3 | 'Dimensions':4097 | Number of dimensions must be between 1 and 4096 inclusive.
           'price','Search | 'cost','Search | One element in SearchSchema is not defined in attribute definitions
-          'INLINE_FILTER' | 'HASH' | at most one HASH
+          'INLINE_FILTER' | 'HASH' | HASH count less than or equal to 1
           {'AttributeName':'e'} | {'AttributeName':'price'} | must not be in AttributeDefinitions
           """)
   void rejectsInvalidDefinitions(String from, String to, String message) {
@@ -215,7 +215,9 @@ class VectorApiTest {
         "{'ConsumedCapacity':{'TableName':'wide','CapacityUnits':2.0,'Table':{'CapacityUnits':2.0}";
 
     assertThat(json(root.call("PutItem", put)))
-        .isEqualTo(units + ",'VectorIndexes':{'near':{'VectorWriteRequestBytes':2008.0}}}}");
+        .isEqualTo(
+            units
+                + ",'VectorIndexes':{'near':{'VectorWriteRequestBytes':2008.0,'VectorWriteRequestUnits':2008.0}}}}");
     assertThat(json(root.call("PutItem", put))).isEqualTo(units + "}}");
   }
 

@@ -110,13 +110,7 @@ public record ItemWrite(
 
   /// Whether the condition is so expensive to evaluate that it should not block other requests.
   public boolean isCostly(BinaryItem before) {
-    return condition != null && condition.isExpensive(before.size()) && !isTooLarge();
-  }
-
-  /// Whether the update is too large for any item. Such a write is rejected regardless of its
-  /// condition.
-  public boolean isTooLarge() {
-    return change instanceof Change.Modify(var update) && update.isTooLarge();
+    return condition != null && condition.isExpensive(before.size());
   }
 
   /// Returns this write without its condition, for use after the condition has been evaluated.

@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.text.JsonTree;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.ForwardingOperation;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
@@ -43,7 +44,10 @@ record ImitatingOperation(
   @Override
   public void run(Members request, Reply reply) {
     switch (id()) {
-      case "CreateBackup", "UpdateContinuousBackups" -> requireOlderTable(request, reply);
+      case "CreateBackup" -> requireOlderTable(request, reply);
+      case "UpdateContinuousBackups" ->
+          requireOlderTable(request, editing(reply, this::showNewRecovery));
+      case "PutResourcePolicy", "DeleteResourcePolicy" -> changePolicy(request, reply);
       case "DeleteBackup", "RestoreTableFromBackup" ->
           environment
               .tasks()
@@ -52,7 +56,14 @@ record ImitatingOperation(
       case "UpdateContributorInsights" -> changeInsights(request, reply);
       case "GetRecords" -> insertEmptyPages(request, reply);
       case "DescribeContinuousBackups" ->
-          operation.run(request, editing(reply, each -> showNewTable(request, each)));
+          operation.run(
+              request,
+              editing(
+                  reply,
+                  each -> {
+                    showNewTable(request, each);
+                    showNewRecovery(each);
+                  }));
       case "DescribeBackup", "ListBackups" ->
           operation.run(request, editing(reply, this::showNewBackup));
       case "DescribeContributorInsights", "ListContributorInsights" ->
@@ -78,6 +89,34 @@ record ImitatingOperation(
     if (table != null && transitions.isNew(table)) {
       object.replace("ContinuousBackupsStatus", "DISABLED");
     }
+  }
+
+  /// AWS's latest restorable time lags, so at first it equals the earliest.
+  private void showNewRecovery(Map<String, Object> object) {
+    if (object.get("EarliestRestorableDateTime") instanceof BigDecimal seconds
+        && transitions.isRecent(seconds.movePointRight(3).longValue())) {
+      object.replace("LatestRestorableDateTime", seconds);
+    }
+  }
+
+  private void changePolicy(Members request, Reply reply) {
+    Arns.TableOrStream target =
+        tables.arns().resource(Objects.requireNonNull(request.text("ResourceArn")));
+    @Nullable Table table = tables.find(target.table());
+    if (table == null || target.stream() != null) {
+      operation.run(request, reply);
+      return;
+    }
+    transitions.checkPolicySettled(table);
+    operation.run(
+        request,
+        reply.onSuccess(response -> {
+          @Nullable Table after = tables.find(table.name());
+          if (after != null && !Objects.equals(after.policy(), table.policy())) {
+            transitions.onPolicyChange(table);
+          }
+          return response;
+        }));
   }
 
   /// Blocks. The operation rejects the deletion of a system backup, for which no wait would help.

@@ -41,7 +41,11 @@ final class Transitions {
   /// The changes of Contributor Insights, by table or index ID.
   private final RecentEvents<Long> insights;
 
+  /// The changes of resource policies, by table ID.
+  private final RecentEvents<Long> policies;
+
   Transitions(Clock clock, Catalogue catalogue, BooleanSupplier isStarted) {
+    this.policies = new RecentEvents<>(clock, DURATION);
     this.clock = clock;
     this.catalogue = catalogue;
     this.isStarted = isStarted;
@@ -105,6 +109,22 @@ final class Transitions {
     }
     if (isStarted.getAsBoolean()) {
       insights.add(id);
+    }
+  }
+
+  /// @throws ApiException if the previous change of the table's policy is still in progress
+  void checkPolicySettled(Table table) {
+    if (policies.has(table.id())) {
+      throw ApiException.of(
+          ApiException.Kind.RESOURCE_IN_USE,
+          "Attempt to change a resource which is still in use: Table is pending previous resource-based policy update: "
+              + table.name());
+    }
+  }
+
+  void onPolicyChange(Table table) {
+    if (isStarted.getAsBoolean()) {
+      policies.add(table.id());
     }
   }
 

@@ -187,6 +187,11 @@ public final class IndexKeys {
       return ApiException.validation(
           "The update expression attempted to update the secondary index key to unsupported type");
     }
+    return mismatch(index, key, value.type());
+  }
+
+  /// Returns the error for a value of the wrong type in an index's key attribute.
+  public static ApiException mismatch(String index, KeyAttribute key, AttributeValue.Type type) {
     return ApiException.validation(
         INVALID
             + "Type mismatch for Index Key "
@@ -194,7 +199,7 @@ public final class IndexKeys {
             + " Expected: "
             + key.type()
             + " Actual: "
-            + value.type()
+            + type
             + " IndexName: "
             + index);
   }

@@ -314,13 +314,10 @@ public final class ItemWriter {
 
   private static void checkName(int bytes) {
     if (bytes > Limits.ATTRIBUTE_NAME_BYTES_MAX) {
-      throw ApiException.validation(
-          "Attribute name is too large, must be less than "
-              + (Limits.ATTRIBUTE_NAME_BYTES_MAX + 1)
-              + " bytes");
+      throw ApiException.attributeNameTooLarge();
     }
     if (bytes == 0) {
-      throw ApiException.validation("Empty attribute name");
+      throw ApiException.emptyAttributeName();
     }
   }
 

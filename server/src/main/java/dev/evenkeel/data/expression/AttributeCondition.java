@@ -52,7 +52,7 @@ public record AttributeCondition(ComparisonOperator operator, List<AttributeValu
       case BEGINS_WITH -> new SortRange(SortRange.Operator.BEGINS_WITH, values.getFirst(), null);
       case NE, IN, NOT_NULL, NULL, CONTAINS, NOT_CONTAINS ->
           throw ApiException.validation(
-              "Attempted conditional constraint is not an indexable operation");
+              "One or more parameter values were invalid: Attempted conditional constraint is not an indexable operation");
     };
   }
 

@@ -60,6 +60,7 @@ final class ConditionBinder {
             binder.bind(unbound.value()), binder.bind(unbound.low()), binder.bind(unbound.high()));
     List<Operand> operands = List.of(bound.value(), bound.low(), bound.high());
     operands.forEach(checks::counts);
+    checks.distinct("BETWEEN", operands);
     operands.forEach(checks::types);
     operands.forEach(operand -> checks.ordered("BETWEEN", operand));
     checks.bounds(bound.low(), bound.high());
@@ -72,6 +73,9 @@ final class ConditionBinder {
         candidates.stream().map(each -> binder.bindCompared(each, value)).toList();
     checks.counts(bound);
     boundCandidates.forEach(checks::counts);
+    if (boundCandidates.contains(bound)) {
+      checks.distinct("IN", List.of(bound, bound));
+    }
     checks.types(bound);
     boundCandidates.forEach(checks::types);
     return new Condition.In(bound, boundCandidates);

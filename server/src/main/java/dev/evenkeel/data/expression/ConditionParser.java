@@ -63,6 +63,7 @@ final class ConditionParser extends OperandParser {
   static Condition parse(ExpressionKind kind, String text) {
     ConditionParser parser = new ConditionParser(kind, text);
     Condition condition = parser.expression();
+    parser.checkOperatorCount();
     parser.errors.report(
         Category.PARENTHESES,
         Category.UNKNOWN_FUNCTION,

@@ -33,11 +33,11 @@ public enum Function {
     return operands;
   }
 
-  /// Returns the named function, or null if this kind of expression has no such function.
-  static @Nullable Function named(ExpressionKind kind, String name) {
+  /// Returns the named function, or null if no kind of expression has it.
+  static @Nullable Function named(String name) {
     for (Function function : values()) {
       if (function.text.equals(name)) {
-        return function.belongsTo(kind) ? function : null;
+        return function;
       }
     }
     return null;
@@ -51,7 +51,7 @@ public enum Function {
     };
   }
 
-  private boolean belongsTo(ExpressionKind kind) {
+  boolean belongsTo(ExpressionKind kind) {
     return switch (this) {
       case IF_NOT_EXISTS, LIST_APPEND -> kind == ExpressionKind.UPDATE;
       case PLUS, MINUS -> false;

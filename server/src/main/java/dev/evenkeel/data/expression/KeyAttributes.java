@@ -28,10 +28,7 @@ public final class KeyAttributes {
   public static void rejectNegatedInBranch(Condition filter, KeySchema keys) {
     KeySchema.@Nullable KeyAttribute sort = keys.sort();
     if (sort != null && negatesInBranch(filter, sort.name(), false)) {
-      throw ApiException.validation(
-          "NOT cannot be applied to the sort key "
-              + sort.name()
-              + " within an OR, unless each branch of the OR has its own condition on the partition key");
+      throw inFilter("Filter Expression", sort.name());
     }
   }
 
@@ -94,11 +91,13 @@ public final class KeyAttributes {
   private static void reject(String parameter, Condition filter, List<String> keys) {
     for (String name : Attributes.of(filter)) {
       if (keys.contains(name)) {
-        throw ApiException.validation(
-            parameter
-                + " can only contain non-primary key attributes: Primary key attribute: "
-                + name);
+        throw inFilter(parameter, name);
       }
     }
+  }
+
+  private static ApiException inFilter(String parameter, String key) {
+    return ApiException.validation(
+        parameter + " can only contain non-primary key attributes: Primary key attribute: " + key);
   }
 }

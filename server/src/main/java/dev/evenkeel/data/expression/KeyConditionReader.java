@@ -83,14 +83,14 @@ final class KeyConditionReader {
       }
     }
     if (found == null) {
-      throw ExpressionKind.KEY_CONDITION.invalid(INVALID + "No key attribute specified");
+      throw ExpressionKind.KEY_CONDITION.invalid("No key attribute specified");
     }
     return found.head();
   }
 
   private static void requireAttributeFirst(String operator, Operand operand) {
     if (operand instanceof Operand.Literal) {
-      throw ExpressionKind.KEY_CONDITION.invalid(
+      throw ApiException.validation(
           INVALID + operator + " operator must have the key attribute as its first operand");
     }
   }

@@ -20,17 +20,14 @@ final class KeyRanges {
   private KeyRanges() {}
 
   static KeyCondition match(SequencedMap<String, SortRange> ranges, KeySchema keys) {
-    if (ranges.size() > 2) {
+    if (ranges.size() > keys.size()) {
       throw tooManyConditions(ranges.size(), keys.size());
     }
     SortRange partition = range(ranges, keys.partition());
     checkTypes(partition, keys.partition());
     @Nullable SortRange sort = null;
     KeySchema.@Nullable KeyAttribute sortKey = keys.sort();
-    if (ranges.size() == 2) {
-      if (sortKey == null) {
-        throw ApiException.validation(NOT_SUPPORTED);
-      }
+    if (sortKey != null && ranges.size() == 2) {
       sort = range(ranges, sortKey);
       checkTypes(sort, sortKey);
     }

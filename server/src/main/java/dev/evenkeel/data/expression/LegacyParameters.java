@@ -53,7 +53,7 @@ public final class LegacyParameters {
     SequencedMap<String, SortRange> ranges = new LinkedHashMap<>();
     conditions.values().forEach(condition -> condition.operator().check(condition.values()));
     if (conditions.isEmpty()) {
-      throw ApiException.validation("Conditions can be of length 1 or 2 only");
+      throw ApiException.validation("Conditions must be at least length 1");
     }
     conditions.forEach((name, condition) -> ranges.put(name, condition.range()));
     return new KeyExpression(ranges);
@@ -97,10 +97,14 @@ public final class LegacyParameters {
     if (operator == null || conditions > 1) {
       return;
     }
-    throw ApiException.validation(
-        conditions == 0
-            ? "ConditionalOperator cannot be used without Filter or Expected"
-            : "ConditionalOperator can only be used when Filter or Expected has two or more"
-                + " elements");
+    throw conditions == 0
+        ? ApiException.validation("ConditionalOperator cannot be used without Filter or Expected")
+        : singleCondition();
+  }
+
+  /// Returns the error for a ConditionalOperator with only one condition.
+  public static ApiException singleCondition() {
+    return ApiException.validation(
+        "ConditionalOperator can only be used when Filter or Expected has two or more elements");
   }
 }

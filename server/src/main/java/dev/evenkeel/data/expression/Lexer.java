@@ -44,7 +44,8 @@ final class Lexer {
       return Token.Type.NAME;
     }
     if (isDigit(first)) {
-      while (at < text.length() && isDigit(text.charAt(at))) {
+      // A number has no leading zero.
+      while (first != '0' && at < text.length() && isDigit(text.charAt(at))) {
         at++;
       }
       return Token.Type.NUMBER;

@@ -57,11 +57,9 @@ final class OperandChecks {
     }
   }
 
-  /// Like AWS, rejects two operands that are the same path.
+  /// Like AWS, rejects a path that is compared with itself.
   void distinct(String operator, List<Operand> operands) {
-    if (operands.size() == 2
-        && operands.getFirst() instanceof Path first
-        && first.equals(operands.get(1))) {
+    if (operands.getFirst() instanceof Path first && operands.lastIndexOf(first) > 0) {
       throw kind.invalid(
           "The first operand must be distinct from the remaining operands for this operator or"
               + " function; operator: "
@@ -146,7 +144,11 @@ final class OperandChecks {
   private void attributeType(Operand.Call call) {
     AttributeValue.@Nullable Type type = type(call.argument(1));
     if (type == null) {
-      throw wrongType(call.function(), "{NS,SS,L,BS,N,M,B,BOOL,NULL,S}");
+      throw wrongType(
+          call.function(),
+          kind == ExpressionKind.STATEMENT
+              ? "{NS,SS,L,BS,N,M,B,BOOL,NULL,S}"
+              : "{S,SS,N,NS,B,BS,BOOL,NULL,L,M,HD,DOUBLE,FLOAT,HDS,FS,DOUBLESET,DICT,DECIMAL,INT,DECIMALSET,INTSET}");
     }
     allow(call.function(), call.argument(1), AttributeValue.Type.S);
     if (call.argument(1) instanceof Operand.Literal(AttributeValue.S(String name))

@@ -15,6 +15,9 @@ abstract class OperandParser {
   final DeferredErrors errors;
   private int operators;
 
+  /// The number of calls that are open.
+  private int depth;
+
   OperandParser(ExpressionKind kind, String text) {
     this.tokens = new Tokens(kind, text);
     this.errors = new DeferredErrors(kind);
@@ -88,6 +91,10 @@ abstract class OperandParser {
   /// Counts one operator or function.
   final void countOperator() {
     operators++;
+  }
+
+  /// Call at the end of the text, because the error has the total.
+  final void checkOperatorCount() {
     if (operators > Limits.EXPRESSION_OPERATORS_MAX) {
       throw tokens
           .kind()
@@ -134,20 +141,32 @@ abstract class OperandParser {
     Token name = tokens.next();
     tokens.expect("(");
     countOperator();
+    // Nested calls use the stack, so they cannot be counted to the end.
+    if (++depth > Limits.EXPRESSION_OPERATORS_MAX) {
+      checkOperatorCount();
+    }
     List<Operand> arguments = new ArrayList<>(2);
     do {
       arguments.add(argument());
     } while (tokens.accept(","));
+    depth--;
     tokens.expect(")");
     return new Operand.Call(function(name.text()), arguments);
   }
 
   private Function function(String name) {
-    @Nullable Function function = Function.named(tokens.kind(), name);
-    if (function != null) {
+    @Nullable Function function = Function.named(name);
+    if (function != null && function.belongsTo(tokens.kind())) {
       return function;
     }
-    errors.add(Category.UNKNOWN_FUNCTION, "Invalid function name; function: " + name);
+    String place = tokens.kind() == ExpressionKind.UPDATE ? "an update" : "a condition";
+    errors.add(
+        Category.UNKNOWN_FUNCTION,
+        (function == null
+                ? "Invalid function name"
+                : "The function is not allowed in " + place + " expression")
+            + "; function: "
+            + name);
     // Any function will do, because the error is reported before the tree is used.
     return Function.SIZE;
   }

@@ -46,8 +46,8 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
       case Condition.Not(var term) -> checkLeaves(term);
       case Condition.Comparison(_, var left, var right) ->
           checkLeaf(
-              left,
-              List.of(right),
+              isValueFirst(left) ? right : left,
+              List.of(isValueFirst(left) ? left : right),
               "Invalid condition in SearchConditionExpression: Multiple attribute names used in one condition");
       case Condition.Between(var path, var low, var high) ->
           checkLeaf(
@@ -68,6 +68,10 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
               List.of(),
               "");
     };
+  }
+
+  private static boolean isValueFirst(Operand left) {
+    return left instanceof Operand.Literal;
   }
 
   private static int checkLeaf(Operand left, List<Operand> values, String ifNotValues) {
@@ -129,7 +133,8 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
   private static AttributeValue hashValue(List<Condition> terms, String name) {
     List<AttributeValue> values = new ArrayList<>();
     for (Condition term : terms.stream().filter(it -> it.attributes().contains(name)).toList()) {
-      if (!(term instanceof Condition.Comparison(var operator, _, Operand.Literal(var value)))
+      if (!(term instanceof Condition.Comparison(var operator, var left, var right))
+          || !((isValueFirst(left) ? left : right) instanceof Operand.Literal(var value))
           || operator != Condition.Comparator.EQ) {
         throw ApiException.validation(
             "SearchConditionExpression must use = on the HASH attribute, not inside OR or NOT; HASH attribute: "
@@ -180,10 +185,9 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
             new Condition.Or(terms.stream().map(this::condition).toList());
         case Condition.Not(var term) -> new Condition.Not(condition(term));
         case Condition.Comparison(var operator, var left, var right) ->
-            new Condition.Comparison(
-                operator,
-                operator.orders() ? number(left, operator.text()) : left,
-                value(left, right));
+            isValueFirst(left)
+                ? comparison(right, operator.mirrored(), left, operator.text())
+                : comparison(left, operator, right, operator.text());
         case Condition.Between(var path, var low, var high) ->
             new Condition.Between(number(path, "BETWEEN"), value(path, low), value(path, high));
         case Condition.In(var path, var candidates) ->
@@ -193,6 +197,13 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
           yield condition;
         }
       };
+    }
+
+    /// @param written the operator as the expression has it
+    private Condition comparison(
+        Operand path, Condition.Comparator operator, Operand operand, String written) {
+      return new Condition.Comparison(
+          operator, operator.orders() ? number(path, written) : path, value(path, operand));
     }
 
     private Operand number(Operand path, String operator) {

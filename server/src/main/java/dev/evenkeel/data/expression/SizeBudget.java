@@ -31,7 +31,16 @@ final class SizeBudget {
     };
   }
 
-  static long utf8(String text) {
+  /// Returns the total size of the names in a bound path.
+  static long names(Path path) {
+    long bytes = 0;
+    for (Path.Element element : path.elements()) {
+      bytes += element instanceof Path.Element.Name(String name) ? utf8(name) : 0;
+    }
+    return bytes;
+  }
+
+  private static long utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 

@@ -1,6 +1,7 @@
 package dev.evenkeel.data.expression;
 
 import dev.evenkeel.data.model.ApiException;
+import java.util.Collection;
 import java.util.List;
 
 /// Validates the conditions and updates of PartiQL statements by the same rules as expressions.
@@ -16,6 +17,13 @@ public final class StatementExpressions {
 
   public static Update update(List<UpdateAction> parsed) {
     return new UpdateBinder(ExpressionKind.STATEMENT, ExpressionScope.empty()).bind(parsed);
+  }
+
+  /// Checks that no selected path overlaps or conflicts with another.
+  public static void checkDisjoint(Collection<Path> paths) {
+    PathTree<Path> tree = new PathTree<>(ExpressionKind.STATEMENT);
+    paths.forEach(path -> tree.add(path, path));
+    tree.check();
   }
 
   /// Returns the error for a predicate used as a value, or a value function used as a condition.

@@ -82,9 +82,7 @@ final class Tokens {
     Token token = peek();
     Token from = at == 0 ? token : tokens.get(at - 1);
     Token to = token;
-    if (token.type() == Token.Type.END) {
-      to = from;
-    } else if (tokens.get(at + 1).type() != Token.Type.END) {
+    if (token.type() != Token.Type.END && tokens.get(at + 1).type() != Token.Type.END) {
       to = tokens.get(at + 1);
     }
     String near = text.substring(from.start(), to.end());

@@ -90,29 +90,38 @@ public final class Update {
     return after;
   }
 
-  /// Whether the attribute names and literals in the SET actions alone exceed the item size limit.
-  public boolean isTooLarge() {
+  /// Applies the item size limit to the names and values that SET and ADD are given, whatever they
+  /// write. AWS does not apply this limit to PartiQL.
+  ///
+  /// @throws ApiException a ValidationException if they exceed it
+  public void checkSize() {
     long bytes = 0;
     for (UpdateAction action : actions) {
-      if (bytes <= Limits.ITEM_BYTES_MAX
-          && action instanceof UpdateAction.Set(Path path, Operand value)) {
-        bytes += (path.isNested() ? 0 : SizeBudget.utf8(path.head())) + SizeBudget.literals(value);
+      @Nullable Operand operand = given(action);
+      if (operand != null) {
+        bytes += SizeBudget.names(action.path()) + SizeBudget.literals(operand);
+      }
+      if (bytes > Limits.ITEM_BYTES_MAX) {
+        throw ApiException.updateTooLarge();
       }
     }
-    return bytes > Limits.ITEM_BYTES_MAX;
+  }
+
+  /// Returns the operand of a SET or ADD action, or null for any other action.
+  private static @Nullable Operand given(UpdateAction action) {
+    return switch (action) {
+      case UpdateAction.Set(Path _, Operand value) -> value;
+      case UpdateAction.Add(Path _, Operand value) -> value;
+      case UpdateAction.Remove _, UpdateAction.Delete _ -> null;
+    };
   }
 
   /// Returns the values from the request that the update assigns or adds to top-level attributes.
   public Map<String, AttributeValue> literals() {
     Map<String, AttributeValue> literals = new LinkedHashMap<>();
     for (UpdateAction action : actions) {
-      @Nullable Operand operand =
-          switch (action) {
-            case UpdateAction.Set(Path _, Operand value) -> value;
-            case UpdateAction.Add(Path _, Operand value) -> value;
-            case UpdateAction.Remove _, UpdateAction.Delete _ -> null;
-          };
-      if (operand instanceof Operand.Literal(AttributeValue value) && !action.path().isNested()) {
+      if (given(action) instanceof Operand.Literal(AttributeValue value)
+          && !action.path().isNested()) {
         literals.put(action.path().head(), value);
       }
     }

@@ -79,20 +79,22 @@ final class UpdateBinder {
         switch (value.type()) {
           case S -> "STRING";
           case N -> "NUMBER";
-          case B -> "BINARY";
+          case B -> "Binary";
           case SS -> "STRING_SET";
           case NS -> "NUMBER_SET";
           case BS -> "BINARY_SET";
           case M -> "MAP";
           case L -> "LIST";
           case NULL -> "NULL";
-          case BOOL -> "BOOLEAN";
+          case BOOL -> "BOOL";
         };
     return kind.invalid(
         "Incorrect operand type for operator or function; operator: "
             + clause
             + ", operand type: "
             + type
-            + ", typeSet: ALLOWED_FOR_ADD_OPERAND");
+            + ", typeSet: ALLOWED_FOR_"
+            + clause
+            + "_OPERAND");
   }
 }

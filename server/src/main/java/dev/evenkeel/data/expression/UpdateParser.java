@@ -32,6 +32,7 @@ final class UpdateParser extends OperandParser {
     do {
       parser.clause();
     } while (parser.tokens.peek().type() != Token.Type.END);
+    parser.checkOperatorCount();
     parser.errors.report(
         Category.PARENTHESES,
         Category.RESERVED_WORD,

@@ -172,6 +172,11 @@ public final class ApiException extends ExpectedException {
     return of(Kind.SERIALIZATION, message);
   }
 
+  /// Creates the error for a table of another account.
+  public static ApiException otherAccount() {
+    return of(Kind.ACCESS_DENIED, "Access is denied");
+  }
+
   public static ApiException resourceNotFound() {
     return of(Kind.RESOURCE_NOT_FOUND, "Requested resource not found");
   }
@@ -181,6 +186,18 @@ public final class ApiException extends ExpectedException {
     return validation(
         "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels"
             + " beyond supported limit");
+  }
+
+  /// Creates the error for a name that exceeds [Limits#ATTRIBUTE_NAME_BYTES_MAX].
+  public static ApiException attributeNameTooLarge() {
+    return validation(
+        "Attribute name is too large, must be less than "
+            + (Limits.ATTRIBUTE_NAME_BYTES_MAX + 1)
+            + " bytes");
+  }
+
+  public static ApiException emptyAttributeName() {
+    return validation("Empty attribute name");
   }
 
   /// Creates the error for an update that would exceed the item size limit.
@@ -239,6 +256,11 @@ public final class ApiException extends ExpectedException {
       case PROVISIONED_THROUGHPUT_EXCEEDED, THROTTLING, REQUEST_LIMIT_EXCEEDED -> true;
       default -> false;
     };
+  }
+
+  /// Whether the message is final, so that [#counted] leaves it unchanged.
+  public boolean isComplete() {
+    return complete;
   }
 
   public Kind kind() {

@@ -46,17 +46,22 @@ public final class Numbers {
     if (text.length() > TEXT_CHARS_MAX || !isDecimal(text)) {
       throw ApiException.validation(NOT_A_NUMBER + abbreviated(text));
     }
+    int exponentAt = Math.max(text.indexOf('e'), text.indexOf('E')) + 1;
+    int exponentBits = exponentAt == 0 ? 0 : new BigInteger(text.substring(exponentAt)).bitLength();
+    if (exponentBits >= (isParameter ? Integer.SIZE : Long.SIZE)) {
+      throw ApiException.validation(NOT_A_NUMBER + abbreviated(text));
+    }
     BigDecimal value;
     try {
       value = new BigDecimal(text);
     } catch (NumberFormatException _) {
-      // The exponent does not fit in an int. If it does not fit in a long either, AWS sees no
-      // number.
-      int exponentAt = Math.max(text.indexOf('e'), text.indexOf('E')) + 1;
-      boolean isNumber =
-          !isParameter && new BigInteger(text.substring(exponentAt)).bitLength() < Long.SIZE;
-      String outOfRange = text.contains("e-") || text.contains("E-") ? UNDERFLOW : OVERFLOW;
-      throw ApiException.validation(isNumber ? outOfRange : NOT_A_NUMBER + abbreviated(text));
+      // The scale does not fit in an int.
+      String outOfRange = text.charAt(exponentAt) == '-' ? UNDERFLOW : OVERFLOW;
+      throw ApiException.validation(isParameter ? NOT_A_NUMBER + abbreviated(text) : outOfRange);
+    }
+    // AWS computes the magnitude of a parameter in an int, which wraps around.
+    if (isParameter && (long) value.precision() - value.scale() > Integer.MAX_VALUE) {
+      throw ApiException.validation(UNDERFLOW);
     }
     return value.signum() == 0 ? zero(value) : checked(value);
   }
@@ -122,10 +127,9 @@ public final class Numbers {
     if (canonical.signum() == 0) {
       return null;
     }
-    @Nullable String problem = problemOfExponent(canonical);
-    return problem == null && canonical.precision() > DIGITS_MAX
+    return canonical.precision() > DIGITS_MAX
         ? "Attempting to store more than 38 significant digits in a Number"
-        : problem;
+        : problemOfExponent(canonical);
   }
 
   private static @Nullable String problemOfExponent(BigDecimal value) {

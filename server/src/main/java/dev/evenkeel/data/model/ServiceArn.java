@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /// The parts of the ARN of a Kinesis data stream or an SQS queue that select it. The account does
 /// not count, because the operator's credentials determine it.
 public record ServiceArn(String region, String name) {
+  /// The ID of the only account.
+  public static final String ACCOUNT = "000000000000";
+
   private static final Pattern STREAM =
       Pattern.compile("arn:aws[a-z-]*:kinesis:([a-z0-9-]{1,64}):\\d{12}:stream/([\\w.-]{1,128})");
 

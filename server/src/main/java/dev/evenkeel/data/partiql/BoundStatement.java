@@ -22,11 +22,11 @@ public sealed interface BoundStatement {
   /// Returns the table name as written in the statement.
   String table();
 
-  /// @param parameters the request's parameters
+  /// @param parameters the request's parameters; as on AWS, spare ones are ignored
   /// @throws ApiException a ValidationException if the statement is malformed or invalid
   static BoundStatement of(String text, List<AttributeValue> parameters) {
     StatementParser.Parsed parsed = StatementParser.parse(text);
-    if (parsed.parameters() != parameters.size()) {
+    if (parsed.parameters() > parameters.size()) {
       throw ApiException.validation("Number of parameters in request and statement don't match.");
     }
     try {
@@ -92,6 +92,21 @@ public sealed interface BoundStatement {
 
   /// Puts an item if its key does not exist yet.
   record Insert(String table, BinaryItem item) implements BoundStatement {
+    /// @throws ApiException a ValidationException if a key attribute is missing, empty or of the
+    ///   wrong type
+    public void checkKey(KeySchema keys) {
+      checkKeyTypes(item, keys);
+      for (KeySchema.KeyAttribute key : keys.attributes()) {
+        @Nullable AttributeValue value = item.get(key.name());
+        if (value != null && KeySchema.KeyAttribute.bytes(value) == 0) {
+          throw ApiException.validation(
+              "One or more key attribute values are not valid: The AttributeValue for a key attribute cannot contain an empty "
+                  + (key.type() == AttributeValue.Type.B ? "binary" : "string")
+                  + " value.");
+        }
+      }
+    }
+
     public Condition condition(KeySchema keys) {
       return existence(Function.ATTRIBUTE_NOT_EXISTS, keys);
     }
@@ -153,17 +168,14 @@ public sealed interface BoundStatement {
   /// @param key the key attributes, whose types have not been validated yet
   /// @param condition the bound condition that the item must satisfy, or null
   record Keyed(BinaryItem key, @Nullable Condition condition) {
-    /// Returns PartiQL's own error if a key attribute has the wrong type, or else the given error.
-    public ApiException typeErrorOr(KeySchema keys, ApiException other) {
-      return keys.attributes().stream()
-          .filter(each -> key.type(each.name()) != each.type())
-          .findFirst()
-          .map(each ->
-              ApiException.validation(
-                  "Key attribute's data type should match its data type in table's schema: Key "
-                      + each.name()))
-          .orElse(other);
+    /// @throws ApiException a ValidationException if a key attribute has the wrong type
+    public void checkTypes(KeySchema keys) {
+      checkKeyTypes(key, keys);
     }
+  }
+
+  private static void checkKeyTypes(BinaryItem item, KeySchema keys) {
+    keys.attributes().forEach(key -> StatementErrors.checkKeyType(key, item.type(key.name())));
   }
 
   private static Keyed keyed(@Nullable Condition where, KeySchema keys) {
@@ -180,12 +192,19 @@ public sealed interface BoundStatement {
     return new Keyed(BinaryItem.of(found), KeyTerms.and(rest));
   }
 
-  /// Records the term if it is the first equality on a key attribute. Returns whether it was
-  /// recorded.
+  /// Records the term if it is an equality on a key attribute. Returns whether it is one.
+  ///
+  /// @throws ApiException a ValidationException if the attribute already has another value
   private static boolean addKey(Condition term, KeySchema keys, Map<String, AttributeValue> found) {
     for (KeySchema.KeyAttribute key : keys.attributes()) {
       @Nullable AttributeValue value = KeyTerms.equality(term, key.name());
-      if (value != null && found.putIfAbsent(key.name(), value) == null) {
+      if (value != null) {
+        if (!found.computeIfAbsent(key.name(), _ -> value).equals(value)) {
+          throw ApiException.validation(
+              "Multiple conditions on same key "
+                  + key.name()
+                  + ". Only single item Update/Insert/Delete are supported");
+        }
         return true;
       }
     }

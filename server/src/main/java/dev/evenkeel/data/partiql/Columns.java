@@ -4,6 +4,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.ItemView;
 import dev.evenkeel.data.expression.Path;
 import dev.evenkeel.data.expression.Projection;
+import dev.evenkeel.data.expression.StatementExpressions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import java.util.LinkedHashMap;
@@ -44,11 +45,13 @@ public final class Columns {
 
   /// AWS checks the columns after the table and the index.
   ///
-  /// @throws ApiException a ValidationException if a column is not a path or occurs twice
+  /// @throws ApiException a ValidationException if a column is not a path or overlaps another
   void check() {
     if (problem != null) {
       throw problem;
     }
+    // AWS names the later of two overlapping paths first.
+    StatementExpressions.checkDisjoint(paths.sequencedValues().reversed());
   }
 
   /// Returns the path's last name, followed by any list indexes.

@@ -47,6 +47,7 @@ final class ConditionCompiler {
       case Term.Negative _ -> throw unsupportedOperator("-");
       case Term.Constant _,
           Term.Numeral _,
+          Term.Unsupported _,
           Term.Missing _,
           Term.Parameter _,
           Term.Attribute _,

@@ -6,22 +6,27 @@ import dev.evenkeel.data.expression.Operand;
 import dev.evenkeel.data.expression.Path;
 import dev.evenkeel.data.expression.SortRange;
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.Limits;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Extracts constraints on a key attribute from the individual terms of a condition.
 final class KeyTerms {
   private KeyTerms() {}
 
-  /// Splits a condition into its top-level AND terms.
+  /// Splits a condition into the alternatives that OR joins, whatever their parentheses.
+  static List<Condition> any(Condition condition) {
+    return condition instanceof Condition.Or(List<Condition> terms)
+        ? terms.stream().flatMap(term -> any(term).stream()).toList()
+        : List.of(condition);
+  }
+
+  /// Splits a condition into the terms that AND joins, whatever their parentheses.
   static List<Condition> all(@Nullable Condition condition) {
     return switch (condition) {
       case null -> List.of();
-      case Condition.And(List<Condition> terms) -> terms;
+      case Condition.And(List<Condition> terms) ->
+          terms.stream().flatMap(term -> all(term).stream()).toList();
       default -> List.of(condition);
     };
   }
@@ -56,24 +61,6 @@ final class KeyTerms {
     }
     @Nullable SortRange range = range(term, attribute);
     return range == null ? null : List.of(range);
-  }
-
-  /// Returns the distinct keys that an OR of equalities and IN lists allows for the attribute.
-  /// Returns null for any other term, and if there are more keys than one IN list can hold.
-  static @Nullable List<SortRange> alternatives(Condition term, String attribute) {
-    if (!(term instanceof Condition.Or(List<Condition> terms))) {
-      return null;
-    }
-    Set<SortRange> keys = new LinkedHashSet<>();
-    for (Condition each : terms) {
-      @Nullable List<SortRange> ranges =
-          each instanceof Condition.Or ? alternatives(each, attribute) : ranges(each, attribute);
-      if (ranges == null || !areEqualities(ranges)) {
-        return null;
-      }
-      keys.addAll(ranges);
-    }
-    return keys.size() > Limits.IN_OPERANDS_MAX ? null : List.copyOf(keys);
   }
 
   static boolean areEqualities(List<SortRange> ranges) {

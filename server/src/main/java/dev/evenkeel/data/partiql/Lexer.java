@@ -44,7 +44,7 @@ final class Lexer {
     Token.Type type = type();
     String value =
         switch (type) {
-          case STRING, QUOTED_NAME -> quoted();
+          case STRING, QUOTED_NAME, ION -> quoted();
           case NUMBER -> number();
           case NAME -> word();
           case SYMBOL -> symbol();
@@ -68,6 +68,9 @@ final class Lexer {
     char first = text.charAt(at);
     if (first == '\'') {
       return Token.Type.STRING;
+    }
+    if (first == '`') {
+      return Token.Type.ION;
     }
     if (first == '"') {
       return Token.Type.QUOTED_NAME;

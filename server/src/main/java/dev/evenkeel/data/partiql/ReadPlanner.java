@@ -30,16 +30,6 @@ final class ReadPlanner {
     this.keys = keys;
   }
 
-  /// One branch of an OR.
-  ///
-  /// @param sorts null for all sort keys
-  /// @param listed whether an IN list supplies several keys
-  private record Branch(
-      List<SortRange> partitions,
-      @Nullable List<SortRange> sorts,
-      List<Condition> rest,
-      boolean listed) {}
-
   /// @param isTable whether `keys` is a table's key schema, so that a full key identifies one item
   /// @throws ApiException a ValidationException if a key has the wrong type or the ordering is not
   ///   supported
@@ -84,17 +74,17 @@ final class ReadPlanner {
     }
   }
 
-  /// Returns the OR branches, or null if any of them does not specify a partition key.
+  /// Returns the OR branches, or null if any of them needs a scan.
   private @Nullable List<Branch> branches(Condition where) {
-    List<Condition> alternatives =
-        where instanceof Condition.Or(List<Condition> terms) ? terms : List.of(where);
+    List<Condition> alternatives = KeyTerms.any(where);
     List<Branch> branches = new ArrayList<>(alternatives.size());
     for (Condition alternative : alternatives) {
       @Nullable Branch branch = branch(KeyTerms.all(alternative));
-      if (branch == null) {
+      @Nullable List<Branch> parts = branch == null ? null : branch.divided(keys);
+      if (parts == null) {
         return null;
       }
-      branches.add(branch);
+      branches.addAll(parts);
     }
     return branches;
   }
@@ -120,20 +110,7 @@ final class ReadPlanner {
       return null;
     }
     boolean listed = partitions.size() > 1 || (sorts != null && sorts.size() > 1);
-    return new Branch(partitions, sorts == null ? takeAlternatives(rest) : sorts, rest, listed);
-  }
-
-  /// Removes the first term like `(sk = a OR sk = b)` and returns its keys, or returns null.
-  private @Nullable List<SortRange> takeAlternatives(List<Condition> terms) {
-    KeySchema.@Nullable KeyAttribute sort = keys.sort();
-    for (int i = 0; sort != null && i < terms.size(); i++) {
-      @Nullable List<SortRange> sorts = KeyTerms.alternatives(terms.get(i), sort.name());
-      if (sorts != null) {
-        terms.remove(i);
-        return sorts;
-      }
-    }
-    return null;
+    return new Branch(partitions, sorts, rest, listed);
   }
 
   private static @Nullable List<SortRange> equalities(Condition term, String attribute) {
@@ -150,12 +127,13 @@ final class ReadPlanner {
   private List<KeyRange> ranges(List<Branch> branches) {
     List<KeyRange> ranges = new ArrayList<>();
     for (Branch branch : branches) {
-      @Nullable Condition filter = KeyTerms.and(branch.rest);
-      for (SortRange partition : branch.partitions) {
-        if (branch.sorts == null) {
+      @Nullable Condition filter = KeyTerms.and(branch.rest());
+      @Nullable List<SortRange> sorts = branch.sorts();
+      for (SortRange partition : branch.partitions()) {
+        if (sorts == null) {
           ranges.add(new KeyRange(keyCondition(partition, null), filter));
         } else {
-          for (SortRange sort : branch.sorts) {
+          for (SortRange sort : sorts) {
             ranges.add(new KeyRange(keyCondition(partition, sort), filter));
           }
         }
@@ -166,23 +144,24 @@ final class ReadPlanner {
 
   private KeyCondition keyCondition(SortRange partition, @Nullable SortRange sort) {
     SequencedMap<String, SortRange> ranges = new LinkedHashMap<>();
+    StatementErrors.checkKeyType(keys.partition(), partition.operand().type());
     ranges.put(keys.partition().name(), partition);
     if (sort != null && keys.sort() != null) {
+      if (sort.operator() == SortRange.Operator.EQ) {
+        StatementErrors.checkKeyType(keys.sort(), sort.operand().type());
+      }
       ranges.put(keys.sort().name(), sort);
     }
     return new KeyExpression(ranges).on(keys);
   }
 
-  /// Returns whole item collections if a branch excludes sort keys, because AWS merges such a
-  /// branch with the ranges it overlaps. Otherwise returns null.
+  /// Returns whole item collections if a branch filters sort keys, because AWS merges such a branch
+  /// with the ranges it overlaps. Otherwise returns null.
   private @Nullable List<KeyRange> merged(
       List<Branch> branches, List<KeyRange> ranges, Condition where) {
     KeySchema.@Nullable KeyAttribute sort = keys.sort();
     boolean excludes =
-        sort != null
-            && branches.stream()
-                .flatMap(branch -> branch.rest.stream())
-                .anyMatch(term -> KeyTerms.excludes(term, sort.name()));
+        sort != null && branches.stream().anyMatch(branch -> branch.filtersSortKey(sort.name()));
     return excludes
         ? partitions(ranges).stream()
             .map(partition -> new KeyRange(new KeyCondition(partition, null), where))
@@ -212,7 +191,8 @@ final class ReadPlanner {
   private ReadPlan ordered(ReadPlan.Ranges plan, List<Ordering> orderBy) {
     boolean byPartition = false;
     boolean partitionsDescending = false;
-    boolean descending = false;
+    // If only the partition key is named, AWS reads each item collection backwards.
+    boolean descending = !orderBy.isEmpty();
     for (Ordering ordering : orderBy) {
       if (ordering.path().head().equals(keys.partition().name())) {
         byPartition = true;
@@ -223,7 +203,7 @@ final class ReadPlanner {
     }
     if (!orderBy.isEmpty() && !byPartition && partitions(plan.ranges()).size() > 1) {
       throw ApiException.validation(
-          "ORDER BY must include the partition key when several partition keys are read");
+          "Must have hash key in ORDER BY clause when more than one hash key condition specified in WHERE clause.");
     }
     return new ReadPlan.Ranges(
         plan.ranges(), plan.merged(), plan.listed(), partitionsDescending, descending);

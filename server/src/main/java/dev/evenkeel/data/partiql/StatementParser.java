@@ -99,7 +99,14 @@ final class StatementParser {
   private Statement.Select select() {
     tokens.next();
     Token token = tokens.peek();
-    if (token.isKeyword("distinct") || token.isKeyword("all") || token.isKeyword("value")) {
+    if (token.isKeyword("from")) {
+      throw StatementErrors.expected(
+          "identifier or an expression but found unexpected keyword 'from' in a select list.");
+    }
+    if (token.isKeyword("distinct")) {
+      throw ApiException.validation("Unsupported token in expression: DISTINCT");
+    }
+    if (token.isKeyword("all") || token.isKeyword("value")) {
       throw unsupportedClause(token);
     }
     List<Column> columns = columns();
@@ -242,7 +249,6 @@ final class StatementParser {
           "FROM clause may only contain a single table name in data manipulation statements", name);
     }
     boolean single = tokens.acceptKeyword("value");
-    Token at = tokens.peek();
     Term value = terms.term();
     if (tokens.acceptWord("RETURNING")) {
       throw ApiException.validation("RETURNING is not supported in INSERT");
@@ -251,7 +257,8 @@ final class StatementParser {
       return new Statement.Insert(table, value);
     }
     throw tokens.peek().isEnd()
-        ? StatementErrors.at("INSERT takes one item", at)
+        ? ApiException.validation(
+            "Unsupported operation: Inserting multiple items in a single statement is not supported, use \"INSERT INTO tableName VALUE item\" instead")
         : StatementErrors.leftover();
   }
 
@@ -397,6 +404,9 @@ final class StatementParser {
   private void rejectUnsupportedClause() {
     Token token = tokens.peek();
     if (token.type() == Token.Type.KEYWORD && UNSUPPORTED_CLAUSES.contains(token.text())) {
+      if (token.isKeyword("group")) {
+        throw ApiException.validation("Unsupported clause: GROUP BY");
+      }
       if (tokens.acceptKeyword("limit")) {
         // AWS reports the position of the operand.
         throw StatementErrors.at("Unsupported clause: LIMIT", tokens.peek());

@@ -18,6 +18,11 @@ sealed interface Term {
   /// A number that has not been checked against DynamoDB's limits yet.
   record Numeral(BigDecimal value, Token at) implements Term {}
 
+  /// A literal that PartiQL has, but DynamoDB does not.
+  ///
+  /// @param problem the start of the error
+  record Unsupported(String problem, Token at) implements Term {}
+
   record Missing(Token at) implements Term {}
 
   /// @param index the zero-based position among the statement's parameters
@@ -85,5 +90,6 @@ sealed interface Term {
     }
   }
 
-  record Entry(String name, Term value) {}
+  /// @param key valid only if it is a string
+  record Entry(Term key, Term value) {}
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// sum        := signed (('+' | '-' | '*' | '/' | '%' | '||') signed)*
 /// signed     := ('-' | '+')* primary
 /// primary    := string | number | TRUE | FALSE | NULL | MISSING | '?' | path | function
-///               | '(' or ')' | '[' or,… ']' | '<<' or,… '>>' | '{' string ':' or,… '}'
+///               | '(' or ')' | '[' or,… ']' | '<<' or,… '>>' | '{' or ':' or,… '}'
 /// ```
 ///
 /// The number of operators and functions is limited. So is the nesting depth, because each level
@@ -238,6 +238,11 @@ final class TermParser {
     if (!negative) {
       return term;
     }
+    if (term instanceof Term.Numeral(BigDecimal value, Token number)
+        && value.signum() == 0
+        && !isDigits(number.text())) {
+      return new Term.Unsupported("Negative zero decimal is not supported", number);
+    }
     return term instanceof Term.Numeral(BigDecimal value, Token _)
         ? new Term.Numeral(value.negate(), at)
         : new Term.Negative(term, at);
@@ -250,9 +255,25 @@ final class TermParser {
       case NUMBER -> new Term.Numeral(number(tokens.next()), token);
       case NAME -> tokens.peek(1).isSymbol("(") ? call() : attribute();
       case QUOTED_NAME -> attribute();
+      case ION ->
+          new Term.Unsupported(
+              "Ion Literals are not supported: " + ionType(tokens.next().text().strip()), token);
       case KEYWORD -> keyword(token);
       case SYMBOL -> symbol(token);
       case END -> throw unexpected();
+    };
+  }
+
+  private static String ionType(String text) {
+    return switch (text) {
+      case "null" -> "NULL";
+      case "true", "false" -> "BOOL";
+      case String _ when text.matches("-?[0-9]+") -> "INT";
+      case String _ when text.matches("-?[0-9]+\\.[0-9]*") -> "DECIMAL";
+      case String _ when text.startsWith("\"") -> "STRING";
+      case String _ when text.startsWith("[") -> "LIST";
+      case String _ when text.startsWith("{") -> text.startsWith("{{") ? "BLOB" : "STRUCT";
+      default -> "SYMBOL";
     };
   }
 
@@ -272,12 +293,35 @@ final class TermParser {
     if (tokens.peek(1).isSymbol("(") && !OPERATOR_WORDS.contains(token.text())) {
       return call();
     }
-    if (token.text().equals("from")) {
-      // FROM starts a nested statement, so report the error that an incomplete statement gets.
-      tokens.next();
-      throw tokens.peek().isEnd() ? unexpected() : StatementErrors.expected("data manipulation");
-    }
-    throw unexpected();
+    throw incomplete(token);
+  }
+
+  /// AWS parses whatever a keyword can begin, even in place of a name. Returns the error for the
+  /// part that is then missing.
+  private ApiException incomplete(Token keyword) {
+    Token next = tokens.peek(1);
+    String found = ", found " + (next.type() == Token.Type.NUMBER ? "INT" : "SYMBOL");
+    return switch (keyword.text()) {
+      case "from" ->
+          next.isEnd()
+              ? StatementErrors.statement("Unexpected term")
+              : StatementErrors.expected("data manipulation");
+      case "select" -> {
+        if (next.type() == Token.Type.SYMBOL && !next.isSymbol("*")) {
+          tokens.next();
+        }
+        yield unexpected();
+      }
+      case "values" -> StatementErrors.expected("LEFT_PAREN for row value constructor");
+      case "update" -> StatementErrors.expected("identifier for simple path");
+      case "delete" -> StatementErrors.expected("FROM after DELETE");
+      case "date" -> StatementErrors.expected("date string followed by the keyword DATE" + found);
+      case "time" ->
+          StatementErrors.expected(
+              "time string followed by the keyword TIME OR TIME WITH TIME ZONE" + found);
+      case "cast" -> StatementErrors.statement("Missing left parenthesis after cast");
+      default -> unexpected();
+    };
   }
 
   private Term symbol(Token token) {
@@ -327,13 +371,9 @@ final class TermParser {
       return entries;
     }
     do {
-      Token name = tokens.peek();
-      if (name.type() != Token.Type.STRING) {
-        throw unexpected();
-      }
-      tokens.next();
+      Term key = term();
       expect(":", "COLON");
-      entries.add(new Term.Entry(name.text(), term()));
+      entries.add(new Term.Entry(key, term()));
     } while (tokens.accept(","));
     expect("}", "RIGHT_CURLY");
     return entries;

@@ -18,6 +18,8 @@ record Token(Type type, String text, int line, int column, int length) {
     /// A string literal in single quotes.
     STRING,
     NUMBER,
+    /// An Ion literal in backticks.
+    ION,
     /// An operator, a bracket, `?` or other punctuation.
     SYMBOL,
     END

@@ -84,18 +84,21 @@ final class UpdateCompiler {
       case Term.Arithmetic(String operator, Term left, Term right, Token _) ->
           new Operand.Call(arithmetic(operator), List.of(operand(left), operand(right)));
       case Term.Negative _ -> throw unsupportedOperator("-");
-      case Term.Call call -> listAppend(call);
+      case Term.Call call -> call(call);
       default -> new Operand.Literal(values.of(term));
     };
   }
 
-  private Operand listAppend(Term.Call call) {
-    if (!call.name().equals("list_append")) {
-      throw ConditionCompiler.unknown(call);
-    }
+  private Operand call(Term.Call call) {
+    Function function =
+        switch (call.name()) {
+          case "list_append" -> Function.LIST_APPEND;
+          case "if_not_exists" -> Function.IF_NOT_EXISTS;
+          default -> throw ConditionCompiler.unknown(call);
+        };
     List<Operand> arguments = new ArrayList<>();
     call.arguments().forEach(argument -> arguments.add(operand(argument)));
-    return new Operand.Call(Function.LIST_APPEND, arguments);
+    return new Operand.Call(function, arguments);
   }
 
   private static Function arithmetic(String operator) {

@@ -20,6 +20,9 @@ final class Values {
 
   private static final String INVALID = "One or more parameter values were invalid: ";
 
+  private static final String UNSUPPORTED_ELEMENT =
+      "Unsupported data type in Bag. DynamoDB only supports either numbers or strings in bags";
+
   private final List<AttributeValue> parameters;
 
   /// @param parameters one value per placeholder in the statement
@@ -33,6 +36,7 @@ final class Values {
       case Term.Constant _,
           Term.Numeral _,
           Term.Parameter _,
+          Term.Unsupported _,
           Term.ListOf _,
           Term.SetOf _,
           Term.MapOf _ ->
@@ -54,13 +58,17 @@ final class Values {
   BinaryItem item(Term term) {
     if (term instanceof Term.MapOf(List<Term.Entry> entries, Token _)) {
       SequencedMap<String, AttributeValue> attributes = new LinkedHashMap<>();
-      entries.forEach(entry -> put(attributes, entry.name(), of(entry.value(), ROOT)));
+      for (Term.Entry entry : entries) {
+        put(attributes, name(entry, ROOT), of(entry.value(), ROOT), ROOT, entry.key().at());
+      }
       return BinaryItem.of(attributes);
     }
-    if (isValue(term) && of(term, ROOT) instanceof AttributeValue.M map) {
+    if (term instanceof Term.Parameter && of(term, ROOT) instanceof AttributeValue.M map) {
       return BinaryItem.of(map.values());
     }
-    throw ApiException.validation("The value of an INSERT must be a map of attributes");
+    throw StatementErrors.at(
+        "Unsupported format in item expression. Please use struct format {...} to express item values for insert statement.",
+        term.at());
   }
 
   private AttributeValue of(Term term, String location) {
@@ -70,13 +78,39 @@ final class Values {
       case Term.Parameter(int index, Token _) -> parameters.get(index);
       case Term.ListOf(List<Term> elements, Token _) -> list(elements, location);
       case Term.SetOf(List<Term> elements, Token _) -> set(elements, location);
-      case Term.MapOf(List<Term.Entry> entries, Token _) -> map(entries, location);
-      case Term.Call(String _, List<Term> _, Token at) -> throw notAValue("Call", location, at);
-      case Term.Missing(Token at) -> throw notAValue("Missing", location, at);
-      case Term.Attribute(Path path, Token at) ->
-          throw notAValue(path.isNested() ? "Path" : path.head(), location, at);
+      case Term.MapOf map -> map(map, location);
+      case Term.Unsupported(String problem, Token at) ->
+          throw StatementErrors.at(problem + " under key " + location, at);
+      case Term.Call(String name, List<Term> _, Token at) -> throw notAValue(name, location, at);
+      case Term.Attribute(Path path, Token at) when !path.isNested() ->
+          throw notAValue(path.head(), location, at);
+      case Term.Attribute _, Term.Missing _ -> throw notAValue(term, location);
       default -> throw notAValue(term.at().text(), location, term.at());
     };
+  }
+
+  /// Converts an element of a list or a map. It cannot be a parameter, and AWS's error does not
+  /// repeat a name.
+  private AttributeValue nested(Term term, String location) {
+    if (term instanceof Term.Attribute || term instanceof Term.Parameter) {
+      throw notAValue(term, location);
+    }
+    return of(term, location);
+  }
+
+  private static String name(Term.Entry entry, String location) {
+    Term key = entry.key();
+    if (key instanceof Term.Constant(AttributeValue.S(String name), Token _)) {
+      return name;
+    }
+    String type =
+        switch (key) {
+          case Term.Constant(AttributeValue value, Token _) -> value.type().name();
+          case Term.Numeral(BigDecimal value, Token _) -> value.scale() == 0 ? "INT" : "DECIMAL";
+          default -> StatementErrors.kind(key);
+        };
+    throw StatementErrors.at(
+        "Tuple keys must be of type String. Actual type: " + type + " under " + location, key.at());
   }
 
   private static AttributeValue number(BigDecimal value, String location) {
@@ -90,21 +124,29 @@ final class Values {
   private AttributeValue list(List<Term> elements, String location) {
     List<AttributeValue> values = new ArrayList<>(elements.size());
     for (int i = 0; i < elements.size(); i++) {
-      values.add(of(elements.get(i), location + "[" + i + "]"));
+      values.add(nested(elements.get(i), location + "[" + i + "]"));
     }
     return new AttributeValue.L(values);
   }
 
-  private AttributeValue map(List<Term.Entry> entries, String location) {
+  private AttributeValue map(Term.MapOf map, String location) {
     SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
-    entries.forEach(
-        entry -> put(members, entry.name(), of(entry.value(), location + "." + entry.name())));
+    for (Term.Entry entry : map.entries()) {
+      String name = name(entry, location);
+      put(members, name, nested(entry.value(), location + "." + name), location, map.at());
+    }
     return new AttributeValue.M(members);
   }
 
-  private static void put(Map<String, AttributeValue> map, String name, AttributeValue value) {
+  /// @param at the token whose position is reported for a duplicate name
+  private static void put(
+      Map<String, AttributeValue> map,
+      String name,
+      AttributeValue value,
+      String location,
+      Token at) {
     if (map.putIfAbsent(name, value) != null) {
-      throw ApiException.validation("Two members of a map have the same name: " + name);
+      throw StatementErrors.at("Duplicate keys in tuple. Key: " + name + " under " + location, at);
     }
   }
 
@@ -113,11 +155,16 @@ final class Values {
       throw ApiException.validation("Empty bags are not supported");
     }
     List<AttributeValue> values = new ArrayList<>(elements.size());
-    elements.forEach(element -> values.add(of(element, location)));
+    if (elements.getFirst() instanceof Term.Attribute(Path _, Token at)) {
+      throw StatementErrors.at(UNSUPPORTED_ELEMENT, at);
+    }
+    elements.forEach(element ->
+        values.add(
+            element instanceof Term.Parameter ? of(element, location) : nested(element, location)));
     AttributeValue.Type type = values.getFirst().type();
     for (AttributeValue value : values) {
       if (value.type() != type) {
-        throw unsupportedElement();
+        throw ApiException.validation(UNSUPPORTED_ELEMENT);
       }
     }
     checkDistinct(values);
@@ -131,7 +178,7 @@ final class Values {
       case B ->
           new AttributeValue.BS(
               values.stream().map(each -> ((AttributeValue.B) each).value()).toList());
-      case SS, NS, BS, L, M, BOOL, NULL -> throw unsupportedElement();
+      case SS, NS, BS, L, M, BOOL, NULL -> throw ApiException.validation(UNSUPPORTED_ELEMENT);
     };
   }
 
@@ -152,9 +199,8 @@ final class Values {
     BinaryItem.of(Map.of(ROOT, value));
   }
 
-  private static ApiException unsupportedElement() {
-    return ApiException.validation(
-        "Unsupported data type in Bag. DynamoDB only supports either numbers or strings in bags");
+  private static ApiException notAValue(Term term, String location) {
+    return notAValue(StatementErrors.kind(term), location, term.at());
   }
 
   private static ApiException notAValue(String kind, String location, Token at) {

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.TableArn;
+import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import dev.evenkeel.frontend.policy.Principal;
 import java.util.List;
 import java.util.UUID;
@@ -92,17 +95,33 @@ public record Arns(String region, BooleanSupplier acceptsAnyKey) {
     Matcher arn = DYNAMODB.matcher(nameOrArn);
     String name = arn.matches() ? nameIn(arn.group(4)) : "";
     if (name.isEmpty()) {
-      throw ApiException.validation(
-          "Invalid TableArn: Invalid ResourceArn provided as input " + nameOrArn);
+      throw notATable(nameOrArn);
     }
     if (!arn.group(2).equals(region)) {
-      throw ApiException.validation(
-          "1 validation error detected: Invalid AWS region in '" + nameOrArn + "'");
+      throw invalidSegment("AWS region", nameOrArn);
     }
     if (!arn.group(3).equals(ACCOUNT)) {
-      throw ApiException.of(ApiException.Kind.ACCESS_DENIED, "Access is denied");
+      throw ApiException.otherAccount();
     }
     return name;
+  }
+
+  private static ApiException notATable(String given) {
+    @Nullable TableArn arn = TableArn.parse(given);
+    if (arn != null && !arn.type().equals("table")) {
+      return invalidSegment("resource type", given);
+    }
+    if (arn != null && arn.name().length() > Limits.TABLE_NAME_CHARS_MAX) {
+      return ApiException.validation("Invalid TableArn: Invalid Table ARN");
+    }
+    return arn == null && DYNAMODB.matcher(given).matches() && given.contains(":" + TABLE)
+        ? ValidationMessages.ofConstraint(given, "TableName", TableArn.MALFORMED)
+        : ApiException.validation(
+            "Invalid TableArn: Invalid ResourceArn provided as input " + given);
+  }
+
+  private static ApiException invalidSegment(String segment, String arn) {
+    return ApiException.counted(List.of("Invalid " + segment + " in '" + arn + "'"));
   }
 
   /// A table, or one of its streams.
@@ -127,7 +146,7 @@ public record Arns(String region, BooleanSupplier acceptsAnyKey) {
   ///   this region
   public TableOrStream resource(String given) {
     if (!isArn(given)) {
-      throw ApiException.validation(INVALID + "ARNs must start with 'arn:': " + given);
+      throw ApiException.validation(ValidationMessages.NOT_AN_ARN + given);
     }
     Matcher arn = DYNAMODB.matcher(given);
     if (!arn.matches() || !arn.group(1).equals("aws") || !arn.group(2).equals(region)) {
@@ -142,11 +161,11 @@ public record Arns(String region, BooleanSupplier acceptsAnyKey) {
     String name = nameIn(parts.table());
     if (name.isEmpty()) {
       throw ApiException.validation(
-          INVALID
-              + (resource.contains("/index/")
-                  ? "Invalid resource arn provided, only table or stream is accepted. Provided"
+          (resource.contains("/index/")
+                  ? INVALID
+                      + "Invalid resource arn provided, only table or stream is accepted. Provided"
                       + " resource arn: "
-                  : "Provided Arn is not a DynamoDB resource arn: ")
+                  : ValidationMessages.NOT_A_RESOURCE)
               + given);
     }
     return new TableOrStream(name, parts.stream());

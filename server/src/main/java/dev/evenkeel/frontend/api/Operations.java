@@ -104,6 +104,9 @@ public final class Operations implements Dispatcher {
             new Reply(
                 operation, called.action, this, reply, audited(called, members, reply, receiver));
       }
+      if (!members.isRegular()) {
+        once.omitErrorCount();
+      }
       called.operation.authorizeAndRun(members, once);
     } catch (MemoryShortage shortage) {
       once.fail(ApiException.of(shortage));

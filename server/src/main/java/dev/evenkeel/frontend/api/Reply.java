@@ -30,7 +30,8 @@ public final class Reply {
   /// Null if the view of the catalogue is known to be current.
   private final @Nullable Attempt attempt;
 
-  /// Whether the request is still being validated on its own, without its table.
+  /// Whether an error may get the prefix that counts errors. Only an error that the request shows
+  /// on its own, without its table, has that prefix.
   private boolean isRequestValidation = true;
 
   Reply(
@@ -56,6 +57,7 @@ public final class Reply {
     this.caller = other.caller;
     this.receiver = receiver;
     this.attempt = attempt;
+    this.isRequestValidation = other.isRequestValidation;
   }
 
   void authorize(Operation called, Members members) {
@@ -116,6 +118,11 @@ public final class Reply {
 
   /// Marks the request as valid on its own. Any later rejection depends on the table.
   public void markRequestValid() {
+    isRequestValidation = false;
+  }
+
+  /// Leaves the prefix off every error, as AWS does for an irregular request.
+  void omitErrorCount() {
     isRequestValidation = false;
   }
 

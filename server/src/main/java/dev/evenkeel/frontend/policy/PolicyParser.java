@@ -185,7 +185,7 @@ final class PolicyParser {
     }
     String name = oneOf(given, "Principal");
     boolean isNegated = name.startsWith("Not");
-    require(isDeny || !isNegated, "NotPrincipal can be used only with \"Effect\": \"Deny\"");
+    require(isDeny || !isNegated, "Has prohibited field NotPrincipal");
     if (PrincipalSet.EVERYONE.equals(given.get(name))) {
       return new PrincipalSet(Set.of(PrincipalSet.EVERYONE), isNegated);
     }

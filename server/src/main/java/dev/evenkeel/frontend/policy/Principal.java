@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.policy;
 
+import dev.evenkeel.data.model.ServiceArn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ public record Principal(
     Context context,
     List<SessionTag> sessionTags) {
   /// The ID of the only account.
-  public static final String ACCOUNT = "000000000000";
+  public static final String ACCOUNT = ServiceArn.ACCOUNT;
 
   /// The start of the ARN of every IAM resource in the account.
   public static final String IAM = "arn:aws:iam::" + ACCOUNT + ":";

@@ -69,7 +69,8 @@ record ApiWiring(Foundation base, Autoadmin autoadmin, Triggers triggers, Iam ia
         admission,
         indexWait,
         base.startupState.version(),
-        base.heap.cache());
+        base.heap.cache(),
+        base.testing.isTestServer());
   }
 
   /// Adds the operations on items and streams, and wraps all operations.

@@ -56,6 +56,10 @@ final class TestWiring {
     }
   }
 
+  boolean isTestServer() {
+    return session != null || aws != null;
+  }
+
   TableQuotas quotas() {
     return aws == null ? TableQuotas.NONE : aws.quotas();
   }

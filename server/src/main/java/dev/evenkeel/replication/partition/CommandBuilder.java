@@ -83,9 +83,7 @@ public final class CommandBuilder {
   /// @return `Applied`, `ConditionFailed` or `Rejected`
   public WriteOutcome addWrite(ItemWrite write, ItemState state) {
     BinaryItem before = state.item;
-    if (write.isTooLarge()) {
-      return tooLarge();
-    }
+
     boolean isReplicated = write.change() instanceof ItemWrite.Change.Replicate;
     @Nullable Versioning versioning = state.versioning;
     @Nullable WriteOutcome obstacle =

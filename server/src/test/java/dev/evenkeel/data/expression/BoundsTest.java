@@ -29,9 +29,10 @@ class BoundsTest {
         Arguments.of("(".repeat(2000) + "a = :s" + ")".repeat(2000), PARENTHESES),
         Arguments.of("(".repeat(200) + "a = :s" + ")".repeat(200), PARENTHESES),
         Arguments.of("size(".repeat(680) + "a", OPERATORS),
-        Arguments.of("NOT ".repeat(1000) + "a = :s", OPERATORS),
-        Arguments.of("a=:s" + " OR a=:s".repeat(500), OPERATORS),
-        Arguments.of("a=:s AND(".repeat(400) + "a=:s" + ")".repeat(400), OPERATORS),
+        Arguments.of("NOT ".repeat(1000) + "a = :s", OPERATORS.replace("301", "1001")),
+        Arguments.of("a=:s" + " OR a=:s".repeat(500), OPERATORS.replace("301", "1001")),
+        Arguments.of(
+            "a=:s AND(".repeat(400) + "a=:s" + ")".repeat(400), OPERATORS.replace("301", "801")),
         Arguments.of("a = :s" + " AND a = :s".repeat(10_000), SIZE),
         Arguments.of("é".repeat(2049), SIZE),
         Arguments.of("a = :s" + ".b".repeat(32), "Syntax error; token: \".\", near: \":s.b\""),

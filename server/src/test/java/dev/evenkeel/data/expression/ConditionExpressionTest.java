@@ -144,12 +144,12 @@ class ConditionExpressionTest {
         "a = :s OR ((b = :s AND c = :s)) | The expression has redundant parentheses;",
         "nope(a) | Invalid function name; function: nope",
         "SIZE(a) = :n5 | Invalid function name; function: SIZE",
-        "if_not_exists(a, :s) = :s | Invalid function name; function: if_not_exists",
+        "if_not_exists(a, :s) = :s | The function is not allowed in a condition expression; function: if_not_exists",
         "size(a) | The function is not allowed to be used this way in an expression; function: size",
         "attribute_exists(a) = :bool | The function is not allowed to be used this way in an"
             + " expression; function: attribute_exists",
         "status = :s | Attribute name is a reserved keyword; reserved keyword: status",
-        "a.Size = :s | Attribute name is a reserved keyword; reserved keyword: Size",
+        "a.Name = :s | Attribute name is a reserved keyword; reserved keyword: Name",
         "#x = :s | An expression attribute name used in the document path is not defined; attribute"
             + " name: #x",
         "a = :x | An expression attribute value used in expression is not defined; attribute value:"
@@ -165,7 +165,7 @@ class ConditionExpressionTest {
         "attribute_type(a, :n5) | Incorrect operand type for operator or function; operator or"
             + " function: attribute_type, operand type: N",
         "attribute_type(a, b) | Incorrect operand type for operator or function; operator or"
-            + " function: attribute_type, operand type: {NS,SS,L,BS,N,M,B,BOOL,NULL,S}",
+            + " function: attribute_type, operand type: {S,SS,N,NS,B,BS,BOOL,NULL,L,M,HD,DOUBLE,FLOAT,HDS,FS,DOUBLESET,DICT,DECIMAL,INT,DECIMALSET,INTSET}",
         "attribute_type(a, :bad) | Invalid attribute type name found; type: STRING, valid types:"
             + " {S,SS,N,NS,B,BS,BOOL,NULL,L,M}",
         "a = a | The first operand must be distinct from the remaining operands for this operator"
@@ -212,7 +212,7 @@ class ConditionExpressionTest {
   }
 
   @Test
-  void thereAre573ReservedWords() {
-    assertThat(ReservedWords.ALL).hasSize(573);
+  void allWordsOfAwsListAreReservedExceptSize() {
+    assertThat(ReservedWords.ALL).hasSize(572).doesNotContain("SIZE");
   }
 }

@@ -69,10 +69,10 @@ class KeyConditionExpressionTest {
         "size(pk) = :n5 | Invalid KeyConditionExpression: KeyConditionExpressions cannot contain nested operations",
         "pk = sk | Invalid KeyConditionExpression: Invalid condition in KeyConditionExpression: Multiple attribute names used in"
             + " one condition",
-        ":s = :s | Invalid KeyConditionExpression: Invalid condition in KeyConditionExpression: No key attribute specified",
-        ":s BETWEEN pk AND :s | Invalid KeyConditionExpression: Invalid condition in KeyConditionExpression: BETWEEN operator must"
+        ":s = :s | Invalid KeyConditionExpression: No key attribute specified",
+        ":s BETWEEN pk AND :s | Invalid condition in KeyConditionExpression: BETWEEN operator must"
             + " have the key attribute as its first operand",
-        "begins_with(:s, pk) | Invalid KeyConditionExpression: Invalid condition in KeyConditionExpression: begins_with operator"
+        "begins_with(:s, pk) | Invalid condition in KeyConditionExpression: begins_with operator"
             + " must have the key attribute as its first operand",
         "pk.x = :s | Invalid KeyConditionExpression: KeyConditionExpressions cannot have conditions"
             + " on nested attributes",
@@ -98,6 +98,7 @@ class KeyConditionExpressionTest {
   @Test
   void rejectsSecondConditionWithoutSortKey() {
     assertThatThrownBy(() -> EXPRESSIONS.keyCondition("pk = :s AND sk = :n5", scope()).on(SIMPLE))
-        .hasMessage("Query key condition not supported");
+        .hasMessage(
+            "The number of query conditions (2) exceeds the number of key attributes defined in the schema (1)");
   }
 }

@@ -260,11 +260,12 @@ class LegacyParametersTest {
         .isEqualTo(
             new KeyCondition(s("x"), new SortRange(SortRange.Operator.BETWEEN, n("1"), n("2"))));
     assertThatThrownBy(() -> LegacyParameters.keyConditions(Map.of()))
-        .hasMessage("Conditions can be of length 1 or 2 only");
+        .hasMessage("Conditions must be at least length 1");
     assertThatThrownBy(() ->
             LegacyParameters.keyConditions(
                 Map.of("pk", new AttributeCondition(ComparisonOperator.NULL, List.of()))))
-        .hasMessage("Attempted conditional constraint is not an indexable operation");
+        .hasMessage(
+            "One or more parameter values were invalid: Attempted conditional constraint is not an indexable operation");
   }
 
   @Test

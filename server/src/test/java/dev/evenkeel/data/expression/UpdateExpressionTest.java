@@ -17,6 +17,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -149,15 +150,19 @@ class UpdateExpressionTest {
   @Test
   void detectsOversizedLiteralsWithoutItem() {
     ExpressionScope scope =
-        ExpressionScope.of(null, Map.of(":half", s("x".repeat(204_799)), ":one", s("x")));
-    assertThat(EXPRESSIONS.update("SET a = :half, b = :half", scope).isTooLarge()).isFalse();
-    assertThat(EXPRESSIONS.update("SET a = :half, b = :half, c = :one", scope).isTooLarge())
-        .isTrue();
-    assertThat(
-            EXPRESSIONS
-                .update("SET a = :half, b = if_not_exists(b, :half), c = :one", scope)
-                .isTooLarge())
-        .isTrue();
+        ExpressionScope.of(
+            null, Map.of(":half", s("x".repeat(204_799)), ":one", s("x"), ":number", n("1")));
+    EXPRESSIONS.update("SET a = :half, b[1] = :half REMOVE c", scope).checkSize();
+    for (String text :
+        List.of(
+            "SET a = :half, b = :half, c = :one",
+            "SET a = :half, b = if_not_exists(b, :half), c = :one",
+            "SET a = :half, b.c = :half",
+            "SET a = :half, b = :half ADD c :number")) {
+      assertThatThrownBy(() -> EXPRESSIONS.update(text, scope).checkSize())
+          .as(text)
+          .hasMessage(ApiException.updateTooLarge().getMessage());
+    }
   }
 
   @Test
@@ -186,7 +191,7 @@ class UpdateExpressionTest {
         "SET a = (:n5 + :n5) + :n5 | Syntax error; token: \"+\", near: \") + :n5\"",
         "SET a = :s SET b = :s | The \"SET\" section can only be used once in an update expression;",
         "REMOVE status | Attribute name is a reserved keyword; reserved keyword: status",
-        "SET a = size(b) | Invalid function name; function: size",
+        "SET a = size(b) | The function is not allowed in an update expression; function: size",
         "SET a = :x, #x = :s | An expression attribute name used in the document path is not"
             + " defined; attribute name: #x",
         "SET a = :x | An expression attribute value used in expression is not defined; attribute"
@@ -203,8 +208,7 @@ class UpdateExpressionTest {
             + " STRING, typeSet: ALLOWED_FOR_ADD_OPERAND",
         "ADD a :l | Incorrect operand type for operator or function; operator: ADD, operand type:"
             + " LIST, typeSet: ALLOWED_FOR_ADD_OPERAND",
-        "DELETE a :n5 | Incorrect operand type for operator or function; operator: DELETE, operand"
-            + " type: NUMBER, typeSet: ALLOWED_FOR_ADD_OPERAND",
+        "DELETE a :n5 | Incorrect operand type for operator or function; operator: DELETE, operand type: NUMBER, typeSet: ALLOWED_FOR_DELETE_OPERAND",
         "SET a = list_append(b, :m) | Incorrect operand type for operator or function; operator or"
             + " function: list_append, operand type: M",
         "SET a = b + :s | Incorrect operand type for operator or function; operator or function: +,"

@@ -134,7 +134,7 @@ class StatementParserTest {
           SELECT * FROM T WHERE a = 'p' AND       │ Missing right-hand side expression of infix operator
           SELECT * FROM T WHERE a = 'p' OR        │ Missing right-hand side expression of infix operator
           SELECT * FROM T WHERE ORDER BY k        │ Unexpected keyword
-          SELECT * FROM T WHERE date = 1          │ Unexpected keyword
+          SELECT * FROM T WHERE date = 1          │ Expected date string followed by the keyword DATE, found SYMBOL
           SELECT * FROM T WHERE key = 1           │ Unexpected keyword
           INSERT INTO urls (key, b) VALUES (?, ?) │ Unexpected keyword
           SELECT * FROM T WHERE IS NULL           │ Unexpected operator
@@ -169,7 +169,7 @@ class StatementParserTest {
         "SELECT * FROM T WHERE a = 1 /* note",
         "SELECT * FROM T WHERE a = 'open",
         "SELECT * FROM \"open",
-        "SELECT * FROM T WHERE a = `1`",
+        "SELECT * FROM T WHERE a = `1",
         "SELECT * FROM T WHERE a = 1e",
         "SELECT * FROM T WHERE a = 1x",
         "SELECT * FROM T WHERE a = 1e2147483648",
@@ -212,8 +212,8 @@ class StatementParserTest {
           SELECT * FROM T JOIN U                 │ Only select from a single table or index is supported.
           SELECT * FROM a.b.c                    │ A path may contain at most 2 components in the FROM clause
           SELECT * FROM T LIMIT 3                │ Unsupported clause: LIMIT at 1:23:1
-          SELECT * FROM T WHERE a=1 GROUP BY a   │ Unsupported clause: GROUP at 1:27:5
-          SELECT DISTINCT a FROM T               │ Unsupported clause: DISTINCT at 1:8:8
+          SELECT * FROM T WHERE a=1 GROUP BY a   │ Unsupported clause: GROUP BY
+          SELECT DISTINCT a FROM T               │ Unsupported token in expression: DISTINCT
           UPDATE T.i SET a = 1                   │ This operation is not supported on an index
           INSERT INTO T VALUE {} RETURNING ALL OLD * │ RETURNING is not supported in INSERT
           DELETE FROM T RETURNING ALL OLD a      │ RETURNING supports only *

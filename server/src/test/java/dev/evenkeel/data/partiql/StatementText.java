@@ -70,6 +70,7 @@ final class StatementText {
       case Term.Constant(AttributeValue value, Token _) -> constant(value);
       case Term.Numeral(var value, Token _) -> value.toString();
       case Term.Missing _ -> "missing";
+      case Term.Unsupported(String problem, Token _) -> problem;
       case Term.Parameter(int index, Token _) -> "?" + index;
       case Term.Attribute(Path path, Token _) -> path(path);
       case Term.Call(String name, List<Term> arguments, Token _) -> group(name + "()", arguments);
@@ -91,7 +92,7 @@ final class StatementText {
       case Term.SetOf(List<Term> elements, Token _) -> group("set", elements);
       case Term.MapOf(List<Term.Entry> entries, Token _) ->
           entries.stream()
-              .map(entry -> " " + entry.name() + ":" + of(entry.value()))
+              .map(entry -> " " + of(entry.key()).replace("'", "") + ":" + of(entry.value()))
               .collect(Collectors.joining("", "(map", ")"));
     };
   }

@@ -66,21 +66,19 @@ final class ErrorOrderTest {
                 "'FilterExpression':'a','ExpressionAttributeValues':{'a':{'S':'x'},':b':{},':c':{'S':1}}"))
         .isEqualTo(number);
     assertThat(database.rejection("PutItem", "'Item':{'a':{'N':'x','S':'y','L':[{},{}]}}"))
-        .isEqualTo(
-            "ValidationException: 1 validation error detected: The parameter cannot be converted to a numeric value: x");
+        .isEqualTo("ValidationException: The parameter cannot be converted to a numeric value: x");
   }
 
   /// Walks through the write checks that need no table, in AWS's order.
   @Test
-  void putChecksCombinationThenItemThenReturnValuesThenSizeThenCondition() {
+  void putChecksCombinationThenItemThenReturnValuesThenCondition() {
     String large = "'" + "x".repeat(400 * 1024) + "'";
     String rest =
         ",'ReturnValues':'ALL_NEW','Expected':{'a':{}},'ExpressionAttributeNames':{},"
             + "'ConditionExpression':''}";
     String request = "{'TableName':'Nope','Item':{'a':{},'b':{'S':" + large + "}}" + rest;
     assertThat(database.rejection("PutItem", request))
-        .startsWith(
-            "ValidationException: 1 validation error detected: Can not use both expression and non-expression");
+        .startsWith("ValidationException: Can not use both expression and non-expression");
     request = request.replace(",'ConditionExpression':''", "");
     assertThat(database.rejection("PutItem", request))
         .endsWith("ExpressionAttributeNames can only be specified when using expressions");
@@ -90,8 +88,6 @@ final class ErrorOrderTest {
     assertThat(database.rejection("PutItem", request))
         .endsWith("ReturnValues can only be ALL_OLD or NONE");
     request = request.replace("ALL_NEW", "NONE");
-    assertThat(database.rejection("PutItem", request)).contains("Item size has exceeded");
-    request = request.replace(large, "'x'");
     assertThat(database.rejection("PutItem", request))
         .endsWith("Value must be provided when Exists is null for Attribute: a");
   }
@@ -174,7 +170,7 @@ final class ErrorOrderTest {
         .startsWith("ResourceNotFoundException");
     String write = "{'RequestItems':{'Nope':[{'PutRequest':{'Item':{}}}],'Tab':[%s]}}";
     assertThat(database.rejection("BatchWriteItem", write.formatted("{}")))
-        .contains("Supplied AttributeValue is empty");
+        .contains("must contain exactly one");
     assertThat(
             database.rejection(
                 "BatchWriteItem", write.formatted("{'DeleteRequest':{'Key':{'h':{'SS':[]}}}}")))
@@ -220,11 +216,11 @@ final class ErrorOrderTest {
   }
 
   @Test
-  void itemSizeIsCheckedBeforeTableLookup() {
+  void onlyPutItemLooksUpTheTableBeforeItChecksTheSize() {
     String item = "{'h':{'S':'" + "x".repeat(400 * 1024) + "'}}";
     String tooLarge = "ValidationException: Item size has exceeded the maximum allowed size";
     assertThat(database.rejection("PutItem", "{'TableName':'Nope','Item':" + item + "}"))
-        .isEqualTo(tooLarge);
+        .startsWith("ResourceNotFoundException");
     assertThat(
             database.rejection(
                 "BatchWriteItem",

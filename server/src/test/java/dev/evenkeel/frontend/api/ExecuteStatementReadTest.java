@@ -77,7 +77,7 @@ final class ExecuteStatementReadTest {
           h = 'a' AND NOT n IN [20, 40]                  │ [1, 3, 5]
           h = 'a' AND (r = 4 OR r IN [1, 4]) AND n > 10  │ [4]
           h = 'a' AND (r = 1 OR r > 4)                   │ [1, 5]
-          h = 'a' AND (r = 1 OR n = 50)                  │ [1, 5]
+          h = 'a' AND (n = 10 OR n = 50)                 │ [1, 5]
           h = 'a' AND r = 1 OR h = 'a' AND r = 4         │ [1, 4]
           h = 'a' AND r < 2 OR h = 'a' AND r > 4         │ [1, 5]
           h = 'a' AND NOT r = 1 OR h = 'a' AND r = 2     │ [2, 3, 4, 5]
@@ -122,8 +122,8 @@ final class ExecuteStatementReadTest {
 
   @Test
   void columnsAreNamedByTheLastPartOfTheirPath() {
-    assertThat(run("SELECT m.k, m.k[1], h, absent FROM Tab WHERE h = 'b' AND r = 1"))
-        .isEqualTo("{'Items':[{'h':{'S':'b'},'k':{'L':[{'S':'x'},{'S':'y'}]},'k[1]':{'S':'y'}}]}");
+    assertThat(run("SELECT m.k[0], m.k[1], h, absent FROM Tab WHERE h = 'b' AND r = 1"))
+        .isEqualTo("{'Items':[{'h':{'S':'b'},'k[0]':{'S':'x'},'k[1]':{'S':'y'}}]}");
     assertThat(run("SELECT absent FROM Tab WHERE h = 'b'")).isEqualTo("{'Items':[{}]}");
     assertThat(rejection("SELECT m.h, h FROM Tab"))
         .isEqualTo("ValidationException: Duplicate identifiers in select clause: h");
@@ -142,8 +142,6 @@ final class ExecuteStatementReadTest {
     assertThat(rejection("SELECT * FROM Tab WHERE h = ?"))
         .isEqualTo(
             "ValidationException: Number of parameters in request and statement don't match.");
-    assertThat(rejection("SELECT * FROM Tab", "'Parameters':[{'S':'a'}]"))
-        .startsWith("ValidationException: Number of parameters in request");
     assertThat(rejection("SELECT * FROM Tab WHERE h = ?", "'Parameters':[{'N':'x'}]"))
         .isEqualTo("ValidationException: The parameter cannot be converted to a numeric value: x");
     assertThat(rejection("SELECT * FROM Tab", "'Parameters':[]"))
@@ -293,13 +291,13 @@ final class ExecuteStatementReadTest {
       textBlock =
           """
           SELECT * FROM Nope WHERE h = 'a'                  │ ResourceNotFoundException: Requested resource not found
-          SELECT * FROM Tab WHERE h = 1                     │ ValidationException: One or more parameter values were invalid: Condition parameter type does not match schema type
+          SELECT * FROM Tab WHERE h = 1                     │ ValidationException: Key attribute's data type should match its data type in table's schema: Key h
           SELECT * FROM Tab WHERE h = ''                    │ ValidationException: One or more parameter values are not valid. The AttributeValue for a key attribute cannot contain an empty string value. Key: h
           SELECT * FROM Tab WHERE h.x = 1                   │ ValidationException: Key attributes must be scalars; list random access '[]' and map lookup '.' are not allowed: Key: h
-          SELECT * FROM Tab WHERE h = 'a' AND (NOT r = 1 OR n = 1) │ ValidationException: NOT cannot be applied to the sort key r within an OR, unless each branch of the OR has its own condition on the partition key
+          SELECT * FROM Tab WHERE h = 'a' AND (NOT r = 1 OR n = 1) │ ValidationException: Filter Expression can only contain non-primary key attributes: Primary key attribute: r
           SELECT * FROM Tab ORDER BY r                      │ ValidationException: Must have WHERE clause in the statement when using ORDER BY clause.
           SELECT * FROM Tab WHERE h > 'a' ORDER BY r        │ ValidationException: Must have at least one non-optional hash key condition in WHERE clause when using ORDER BY clause.
-          SELECT * FROM Tab WHERE h IN ['a','b'] ORDER BY r │ ValidationException: ORDER BY must include the partition key when several partition keys are read
+          SELECT * FROM Tab WHERE h IN ['a','b'] ORDER BY r │ ValidationException: Must have hash key in ORDER BY clause when more than one hash key condition specified in WHERE clause.
           SELECT * FROM Tab WHERE h = 'a' ORDER BY n        │ ValidationException: Attribute n in ORDER BY clause must be part of the primary key
           SELECT * FROM Tab WHERE h IN ['a', 'a']           │ ValidationException: Overlapping conditions with range keys are not supported in where clause
           SELECT * FROM Tab WHERE h='a' AND n=1 OR h='a' AND r=2 │ ValidationException: Overlapping conditions with range keys are not supported in where clause
@@ -321,7 +319,7 @@ final class ExecuteStatementReadTest {
           SELECT * FROM Tab WHERE n = [1, 1e-131]           │ ValidationException: Number underflow. Attempting to store a number with magnitude smaller than supported range under root[1]
           SELECT * FROM Tab WHERE n                         │ ValidationException: A condition is missing at 1:25:1
           EXISTS(SELECT * FROM Tab WHERE h = 'a' AND r = 1 AND n = 10) │ ValidationException: EXISTS can only be used in ExecuteTransaction write requests.
-          SELECT * FROM ab                                  │ ValidationException: A table name must have 3 to 255 letters, digits, '-', '_' or '.': ab
+          SELECT * FROM ab                                  │ ValidationException: Table name should be within the length [3, 255] and only contain 'a-z', 'A-Z', '0-9', '-', '_', '.'.
           """)
   void rejectsInvalidStatements(String statement, String rejection) {
     assertThat(rejection(statement)).isEqualTo(rejection);

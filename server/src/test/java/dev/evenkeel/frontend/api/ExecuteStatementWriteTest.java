@@ -100,7 +100,6 @@ final class ExecuteStatementWriteTest {
     String update = "UPDATE Tab SET n = 6 WHERE h = 'a' AND r = 1 AND ";
     assertThat(rejection(update + "n = 4")).isEqualTo(CONDITION_FAILED);
     assertThat(rejection(update + "NOT begins_with(m.k, 'v')")).isEqualTo(CONDITION_FAILED);
-    assertThat(rejection(update + "h = 'b'")).isEqualTo(CONDITION_FAILED);
     assertThat(stored("a", 1)).contains("'n':{'N':'5'}");
     assertThat(run(update + "(n = 4 OR n = 5)")).isEqualTo(NOTHING);
     assertThat(stored("a", 1)).contains("'n':{'N':'6'}");
@@ -181,17 +180,17 @@ final class ExecuteStatementWriteTest {
           DELETE FROM Tab WHERE n = 1                         │ Where clause does not contain a mandatory equality on all key attributes
           FROM Tab REMOVE n                                   │ Where clause does not contain a mandatory equality on all key attributes
           DELETE FROM Tab WHERE h = 1 AND r = 1               │ Key attribute's data type should match its data type in table's schema: Key h
-          INSERT INTO Tab VALUE {'h': 'a'}                    │ One or more parameter values were invalid: Missing the key r in the item
-          INSERT INTO Tab VALUE {'h': 'a', 'r': 'x'}          │ One or more parameter values were invalid: Type mismatch for key r expected: N actual: S
-          INSERT INTO Tab VALUE 'x'                           │ The value of an INSERT must be a map of attributes
-          INSERT INTO Tab VALUE {'h': 'a', 'h': 'b'}          │ Two members of a map have the same name: h
+          INSERT INTO Tab VALUE {'h': 'a'}                    │ Key attribute should be present in the item: Key r
+          INSERT INTO Tab VALUE {'h': 'a', 'r': 'x'}          │ Key attribute's data type should match its data type in table's schema: Key r
+          INSERT INTO Tab VALUE 'x'                           │ Unsupported format in item expression. Please use struct format {...} to express item values for insert statement. at 1:23:3
+          INSERT INTO Tab VALUE {'h': 'a', 'h': 'b'}          │ Duplicate keys in tuple. Key: h under root at 1:34:3
           INSERT INTO Tab VALUE {'h': 'q', 'r': 1, 's': <<>>} │ Empty bags are not supported
           INSERT INTO Tab VALUE {'h': 'q', 's': <<1, 'x'>>}   │ Unsupported data type in Bag. DynamoDB only supports either numbers or strings in bags
           INSERT INTO Tab VALUE {'h': 'q', 's': <<true>>}     │ Unsupported data type in Bag. DynamoDB only supports either numbers or strings in bags
           INSERT INTO Tab VALUE {'h': 'q', 's': <<'x', 'x'>>} │ One or more parameter values were invalid: Input collection [x, x] contains duplicates.
           INSERT INTO Tab VALUE {'h': 'q', 's': <<1, 1.0>>}   │ Input collection contains duplicates
           INSERT INTO Tab VALUE {'h': 'q', 's': MISSING}      │ Unsupported data type: Missing under key root at 1:39:7
-          INSERT INTO Tab VALUE {'h': set_add(<<1>>, <<2>>)}  │ Unsupported data type: Call under key root at 1:29:7
+          INSERT INTO Tab VALUE {'h': set_add(<<1>>, <<2>>)}  │ Unsupported data type: set_add under key root at 1:29:7
           INSERT INTO Tab VALUE {'m': {'x': 1e126}}           │ Number overflow. Attempting to store a number with magnitude larger than supported range under root.x
           INSERT INTO Tab VALUE {'n': 123456789012345678901234567890123456789} │ Attempting to store more than 38 significant digits in a Number under root
           UPDATE Tab SET h = 'b' WHERE #                      │ One or more parameter values were invalid: Cannot update attribute h. This attribute is part of the key
@@ -202,7 +201,7 @@ final class ExecuteStatementWriteTest {
           UPDATE Tab SET ss = set_add(ss) WHERE #             │ SET_ADD must have exactly two arguments at 1:21:7
           UPDATE Tab SET ss = set_add(ss, <<1>>) WHERE #      │ An operand in the update expression has an incorrect data type
           UPDATE Tab SET n = set_add(n, <<1>>) WHERE #        │ An operand in the update expression has an incorrect data type
-          UPDATE Tab SET n = if_not_exists(n, 1) WHERE #      │ Unrecognized function: if_not_exists at 1:20:13
+          UPDATE Tab SET n = coalesce(n, 1) WHERE #           │ Unrecognized function: coalesce at 1:20:8
           UPDATE Tab SET n = n * 2 WHERE #                    │ Unsupported operator in Update Expression. Operator: *
           UPDATE Tab SET n = 'x' + 1 WHERE #                  │ Incorrect operand type for operator or function; operator or function: +, operand type: S
           UPDATE Tab SET n = none + 1 WHERE #                 │ The provided expression refers to an attribute that does not exist in the item

@@ -44,7 +44,7 @@ final class GetAndDeleteItemTest {
             "ValidationException: One or more parameter values were invalid: Duplicate value in attribute name: h");
     assertThat(database.rejection("GetItem", KEY + ",'AttributesToGet':[]"))
         .isEqualTo(
-            "ValidationException: 1 validation error detected: Value '[]' at 'attributesToGet' failed to satisfy constraint: Member must have length greater than or equal to 1");
+            "ValidationException: 1 validation error detected: Value at 'AttributesToGet' failed to satisfy constraint: Member must have length greater than or equal to 1");
     assertThat(
             database.rejection(
                 "GetItem", KEY + ",'AttributesToGet':['h'],'ProjectionExpression':'h'"))

@@ -346,11 +346,10 @@ final class GlobalIndexTest {
     assertThat(database.rejection("UpdateTable", late + ",'AttributeDefinitions':[]"))
         .isEqualTo(
             "ValidationException: Invalid KeySchema: Some index key attribute have no definition");
-    assertThat(database.rejection("UpdateTable", late + "," + definitions("x:S")))
+    assertThat(database.rejection("UpdateTable", late + "," + definitions("x:S y:S")))
         .isEqualTo(
             INVALID
-                + "Some index key attributes are not defined in AttributeDefinitions. Keys: [g, x],"
-                + " AttributeDefinitions: [x]");
+                + "Some index key attributes are not defined in AttributeDefinitions. Keys: [x, g], AttributeDefinitions: [x, y]");
     database.ok("UpdateTable", late + "," + definitions("x:S g:S"));
   }
 

@@ -67,7 +67,8 @@ final class InputsTest {
                 new Telemetry()),
             (table, index) -> null,
             tables.version,
-            HeapCache.NONE);
+            HeapCache.NONE,
+            false);
     operations.addAll(
         ItemOperations.of(items, transactions.coordinator(), tables.environment.tasks()));
     operations.addAll(
@@ -112,8 +113,8 @@ final class InputsTest {
 
   /// Whether a difference is intentional. Tags are validated by [TagRules] with specific messages,
   /// and the ListImports token is never read. Auto scaling strings are validated by the operations
-  /// instead of by their shapes. AT_TIMESTAMP is newer than the model, and EvenkeelTableId is an
-  /// extension.
+  /// instead of by their shapes. AT_TIMESTAMP is newer than the model, EvenkeelTableId is an
+  /// extension, and no SDK has TableThroughputMode.
   static boolean isIntentional(String difference) {
     return difference.contains(IMPORTS_TOKEN)
         || difference.contains("[\\u0020-\\uD7FF")
@@ -122,6 +123,7 @@ final class InputsTest {
         || difference.contains("^arn:.+:application-autoscaling:")
         || difference.contains("AT_TIMESTAMP")
         || difference.contains("EvenkeelTableId")
+        || difference.contains("TableThroughputMode")
         || difference.startsWith("GetShardIterator.Timestamp")
         || difference.endsWith("SequenceNumber, Timestamp]")
         || difference.contains(".Tags[]")

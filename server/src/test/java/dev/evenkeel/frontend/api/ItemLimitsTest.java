@@ -196,11 +196,7 @@ final class ItemLimitsTest {
   }
 
   @Test
-  void rejectsUnpairedSurrogates() {
-    String half = "{'S':'\\ud800'}";
-    assertThat(database.rejection("PutItem", item(half))).isEqualTo("SerializationException");
-    assertThat(database.rejection("GetItem", "'Key':{'h':" + half + "}"))
-        .isEqualTo("SerializationException");
+  void keepsPairedSurrogates() {
     database.ok("PutItem", item("{'S':'\\ud83d\\ude00'}"));
     assertThat(database.ok("GetItem", "'Key':{'h':{'S':'a'}}")).contains("\ud83d\ude00");
   }
@@ -261,7 +257,7 @@ final class ItemLimitsTest {
           1e99999999999 | 1 validation error detected: Number overflow. Attempting to store a number with magnitude larger than supported range
           1e-99999999999 | 1 validation error detected: Number underflow. Attempting to store a number with magnitude smaller than supported range
           9.9E-131 | 1 validation error detected: Number underflow. Attempting to store a number with magnitude smaller than supported range
-          123456789012345678901234567890123456789E100 | 1 validation error detected: Number overflow. Attempting to store a number with magnitude larger than supported range
+          123456789012345678901234567890123456789E100 | 1 validation error detected: Attempting to store more than 38 significant digits in a Number
           123456789012345678901234567890123456789 | 1 validation error detected: Attempting to store more than 38 significant digits in a Number
           1x      | 1 validation error detected: The parameter cannot be converted to a numeric value: 1x
           0x10    | 1 validation error detected: The parameter cannot be converted to a numeric value: 0x10

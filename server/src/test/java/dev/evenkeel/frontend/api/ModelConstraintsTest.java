@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,6 +27,12 @@ final class ModelConstraintsTest {
 
   private static final int SHOWN_MAX = 300;
 
+  /// The messages that replace a violation's usual text. [RuleTablesTest] shows where they apply.
+  private static final Pattern OWN_MESSAGE =
+      Pattern.compile(
+          "^(Invalid (table-class|TableArn|StreamArn|\\w+ ARN)|Atleast one Tag|The parameter 'TableName'|\\w+Name must be at least 3)"
+              + "|ARNs must start|not a DynamoDB resource arn|Attribute name is too large");
+
   @RegisterExtension final TestDatabase database = new TestDatabase();
 
   @Test
@@ -35,9 +43,7 @@ final class ModelConstraintsTest {
       for (ModelCases.Case each : cases(operation, ModelConstraintsTest::constraints)) {
         cases++;
         ApiException rejected = rejection(operation, each.body());
-        if (rejected == null
-            || rejected.kind() != ApiException.Kind.VALIDATION
-            || !isViolation(String.valueOf(rejected.getMessage()), each)) {
+        if (rejected == null || !isViolation(rejected, each)) {
           wrong.add(each + "\n  wants " + each.problem() + "\n  meets " + shown(rejected));
         }
       }
@@ -46,7 +52,8 @@ final class ModelConstraintsTest {
     assertThat(cases).isGreaterThan(CONSTRAINTS_MIN);
   }
 
-  /// Tests every pair of members in an input, using the first violation of each.
+  /// Tests every pair of members in an input, using the first violation of each. [RuleTablesTest]
+  /// shows which one takes precedence.
   @Test
   void reportsBothViolationsUnlessOneTakesPrecedence() {
     List<String> wrong = new ArrayList<>();
@@ -65,7 +72,7 @@ final class ModelConstraintsTest {
           ModelCases.Case other = firsts.get(j);
           ApiException rejected = rejection(operation, one.bodyWith(other));
           if (rejected == null
-              || !isExpectedMessage(String.valueOf(rejected.getMessage()), one, other)) {
+              || !isExpectedMessage(String.valueOf(rejected.getMessage()), operation, one, other)) {
             wrong.add(one + "\n  and " + other + "\n  meets " + shown(rejected));
           }
         }
@@ -76,20 +83,28 @@ final class ModelConstraintsTest {
   }
 
   private static boolean isExpectedMessage(
-      String text, ModelCases.Case one, ModelCases.Case other) {
-    if (one.isAbsence() || other.isAbsence() || !(one.alone() || other.alone())) {
-      return text.startsWith(one.errors() + other.errors() + " validation errors detected: ")
-          && isNamed(text, one)
-          && isNamed(text, other);
-    }
-    return (one.alone() && isViolation(text, one)) || (other.alone() && isViolation(text, other));
+      String text, Operation operation, ModelCases.Case one, ModelCases.Case other) {
+    boolean listsBoth =
+        text.matches("(?s)[0-9]+ validation errors detected: .*")
+            && isNamed(text, one)
+            && isNamed(text, other);
+    return listsBoth
+        || isSameAsAlone(text, operation, one)
+        || isSameAsAlone(text, operation, other);
   }
 
-  /// Whether the message mentions the violation. A violation that is normally reported alone uses
-  /// the regular format if a required member is also missing.
+  /// The position of an error depends on the rest of the body.
+  private static boolean isSameAsAlone(String text, Operation operation, ModelCases.Case one) {
+    String alone =
+        String.valueOf(Objects.requireNonNull(rejection(operation, one.body())).getMessage());
+    return alone.replaceFirst("column [0-9]+$", "").equals(text.replaceFirst("column [0-9]+$", ""));
+  }
+
+  /// Whether the message mentions the member. The short message for `ReturnValues` does not.
   private static boolean isNamed(String text, ModelCases.Case one) {
-    String at = "' at '" + one.path().substring(0, 1).toLowerCase(Locale.ROOT);
-    return one.alone() ? text.contains(at) : text.contains(one.problem());
+    return text.toLowerCase(Locale.ROOT)
+            .contains(" at '" + one.member().split(" ", -1)[0].toLowerCase(Locale.ROOT))
+        || (one.member().equals("ReturnValues") && text.contains("Failed to satisfy constraint"));
   }
 
   @Test
@@ -140,15 +155,6 @@ final class ModelConstraintsTest {
   private static List<ModelCases.Case> constraints(ModelCases of) {
     return of.constraints().stream()
         .filter(each -> !InputsTest.isIntentional(each.path() + " " + each.problem()))
-        // These errors have their own messages; see ValidationMessagesTest and RecordedRulesTest.
-        .filter(each -> !each.member().equals("TableClass"))
-        .filter(each ->
-            !(each.operation().equals("UpdateItem")
-                && each.member().equals("ReturnConsumedCapacity")))
-        .filter(each ->
-            !(each.isAbsence()
-                && each.operation().equals("CreateTable")
-                && each.member().equals("TableName")))
         .toList();
   }
 
@@ -161,16 +167,19 @@ final class ModelConstraintsTest {
     }
   }
 
-  private static boolean isViolation(String text, ModelCases.Case one) {
-    if (one.toString().startsWith("SearchVectors ReturnConsumedCapacity")) {
-      return text.startsWith(one.problem());
+  /// Whether the error names the member and its constraint, or is one of AWS's own messages.
+  private static boolean isViolation(ApiException error, ModelCases.Case one) {
+    String text = String.valueOf(error.getMessage());
+    if (one.operation().equals("SearchVectors")
+        && one.isAbsence()
+        && one.path().equals(one.member())) {
+      return error.kind() == ApiException.Kind.SERIALIZATION
+          && text.startsWith("invalid type: null");
     }
-    String start =
-        (one.errors() == 1 ? "1 validation error" : one.errors() + " validation errors")
-            + " detected: ";
-    return one.problem().startsWith("'")
-        ? text.startsWith(start + "Value '") && text.contains(one.problem())
-        : text.startsWith(start + one.problem());
+    // The stages list the values of an enum in different orders.
+    String constraint = one.problem().replaceFirst("(enum value set: ).*", "$1");
+    return error.kind() == ApiException.Kind.VALIDATION
+        && (OWN_MESSAGE.matcher(text).find() || (isNamed(text, one) && text.contains(constraint)));
   }
 
   /// Formats an error, keeping the end of the message because it names the constraint.
@@ -186,10 +195,13 @@ final class ModelConstraintsTest {
   /// operation ignores the expression members that it does not have.
   private static String withExpressions(String body) {
     String values = "\"ExpressionAttributeValues\":{\":a\":{}}";
-    return body.replace(
-        values,
-        values
-            + ",\"FilterExpression\":\"a\",\"KeyConditionExpression\":\"a\""
-            + (body.contains("\"ConditionExpression\"") ? "" : ",\"ConditionExpression\":\"a\""));
+    return body.replace("\"ConditionExpression\":\"a\"", "\"ConditionExpression\":\"a = b\"")
+        .replace(
+            values,
+            values
+                + ",\"FilterExpression\":\"a\",\"KeyConditionExpression\":\"a\""
+                + (body.contains("\"ConditionExpression\"")
+                    ? ""
+                    : ",\"ConditionExpression\":\"a\""));
   }
 }

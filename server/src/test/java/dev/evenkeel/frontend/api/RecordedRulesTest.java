@@ -123,8 +123,10 @@ class RecordedRulesTest {
     assertThat(
             List.of(
                 call("GetItem", consistent + "'TableName':'Vec','Key':" + key + "}"),
-                call("Scan", consistent + "'TableName':'Vec'}"),
-                call("ExecuteStatement", consistent + "'Statement':'SELECT p FROM Vec'}"),
+                call(
+                    "Query",
+                    consistent
+                        + "'TableName':'Vec','KeyConditionExpression':'p = :p','ExpressionAttributeValues':{':p':{'S':'a'}}}"),
                 call(
                     "BatchGetItem",
                     total
@@ -137,6 +139,12 @@ class RecordedRulesTest {
                 "TransactGetItems",
                 total + "'TransactItems':[{'Get':{'TableName':'Vec','Key':" + key + "}}]}"))
         .contains("'CapacityUnits':4.0");
+    // A scan also pays for three empty partitions.
+    assertThat(
+            List.of(
+                call("Scan", consistent + "'TableName':'Vec'}"),
+                call("ExecuteStatement", consistent + "'Statement':'SELECT p FROM Vec'}")))
+        .allMatch(body -> body.contains("'CapacityUnits':5.0"));
   }
 
   @Test
@@ -155,7 +163,7 @@ class RecordedRulesTest {
   @Test
   void listThatIsCutShortEndsWithABracket() {
     String statements =
-        String.join(",", Collections.nCopies(26, "{'Statement':'" + "x".repeat(200) + "'}"));
+        String.join(",", Collections.nCopies(26, "{'Statement':'" + "x".repeat(4_000) + "'}"));
     assertThat(call("BatchExecuteStatement", "{'Statements':[" + statements + "]}")).contains("…]");
   }
 
@@ -167,7 +175,6 @@ class RecordedRulesTest {
           """
           Scan | 'ScanFilter':{'flags':{'ComparisonOperator':'CONTAINS','AttributeValueList':[{'BOOL':true}]}} | 'Count':1
           Scan | 'ScanFilter':{'flags':{'ComparisonOperator':'NOT_CONTAINS','AttributeValueList':[{'NULL':true}]}} | 'Count':0
-          ExecuteStatement | {'Statement':'SELECT s FROM Tab.zLocal WHERE (p = `a` AND n IS MISSING) OR p = `b`'} | [{'s':{'S':'1'}}]
           ExecuteStatement | {'Statement':'SELECT s FROM Tab WHERE attribute_type(attribute_exists(none), `BOOL`)'} | [{'s':{'S':'1'}}]
           ExecuteStatement | {'Statement':'SELECT s FROM Tab WHERE attribute_type(attribute_exists(n), `N`)'} | 'Items':[]
           ExecuteStatement | {'Statement':'UPDATE Tab SET n = 6 WHERE p = `a` AND s = `1` RETURNING MODIFIED NEW *','NextToken':'any'} | [{'n':{'N':'6'}}]
@@ -177,8 +184,8 @@ class RecordedRulesTest {
           ExecuteStatement | {'Statement':'UPDATE Tab.a.b SET n = 1'} | at most 2 components
           ExecuteStatement | {'Statement':'INSERT INTO Tab.zLocal VALUE {}'} | only contain a single table name in data manipulation statements at 1:13:3
           BatchExecuteStatement | {'Statements':[{'Statement':'SELECT * FROM Tab WHERE p = `a` OR p = `a` AND s = `1`'}]} | Overlapping conditions
-          Scan | {'TableName':'arn:aws:dynamodb:local::table/Tab'} | Valid ARN format
-          GetItem | {'TableName':'arn:aws:dynamodb:local:000000000000:table/T',KEY} | Valid ARN format
+          Scan | {'TableName':'arn:aws:dynamodb:local::table/Tab'} | Invalid subscriber ID
+          GetItem | {'TableName':'arn:aws:dynamodb:local:000000000000:table/T',KEY} | Table name of ARN must have length
           Scan | 'IndexName':'global','ExclusiveStartKey':{'p':{'S':'a'},'s':{'S':'1'},'g':{'S':''}} | IndexName: global, IndexKey: g
           Scan | 'ExclusiveStartKey':{'p':{'S':'a'},'s':{'S':''}} | IndexName: global, IndexKey: s
           Scan | 'Select':'COUNT','ProjectionExpression':'n' | 1 validation error detected: Cannot specify

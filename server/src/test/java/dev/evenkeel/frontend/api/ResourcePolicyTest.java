@@ -84,7 +84,7 @@ final class ResourcePolicyTest {
     assertThat(tables.call("PutResourcePolicy", request)).contains("RevisionId");
     assertThat(tables.rejection("PutResourcePolicy", request))
         .endsWith(
-            "Requested policy update expecting none to be present for table abc, but a policy exists with revision id 1700000000000.");
+            "with revision id NO_POLICY, but the policy associated to target table abc has revision id 1700000000000.");
   }
 
   @Test

@@ -259,7 +259,7 @@ final class Copies {
         "{'SourceTableName':'%s','TargetTableName':'%s','UseLatestRestorableTime':true}"
             .formatted(table.name, copy);
     ClientResponse response = cluster.definite("RestoreTableToPointInTime", request);
-    if (response.isOk() || response.error().equals("TableAlreadyExistsException")) {
+    if (response.isOk() || Calls.outcome(response).equals("TableAlreadyExistsException")) {
       cluster.pending.add(() -> {
         Guarantee.HONEST.require(
             cluster.awaitCreated(copy), "cannot restore the deleted", table.view);

@@ -68,7 +68,7 @@ public final class PreloadScenario {
         "RestoreTableFromBackup",
         "{\"TargetTableName\":\"copy\",\"BackupArn\":\"" + backup + "\"}",
         response -> {
-          if (!response.isOk() && !response.error().startsWith("TableAlreadyExists")) {
+          if (!response.isOk() && !Calls.outcome(response).startsWith("TableAlreadyExists")) {
             restore();
           }
         });

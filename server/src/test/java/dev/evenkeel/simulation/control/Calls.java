@@ -155,7 +155,16 @@ public final class Calls {
 
   /// Like [#ok], but also accepts an error that indicates an earlier attempt succeeded.
   public ClientResponse okOr(String error, String operation, String body) {
-    return until(operation, body, response -> response.isOk() || response.error().equals(error));
+    return until(operation, body, response -> response.isOk() || outcome(response).equals(error));
+  }
+
+  /// Returns the response's error. A repeated restore finds its table in use until the first one
+  /// ends, which also shows that the table exists.
+  public static String outcome(ClientResponse response) {
+    return response.error().equals("TableInUseException")
+            && response.body().matches("(?s).*(being restored|process of being created).*")
+        ? "TableAlreadyExistsException"
+        : response.error();
   }
 
   /// Retries until the request succeeds with a body that satisfies the predicate.

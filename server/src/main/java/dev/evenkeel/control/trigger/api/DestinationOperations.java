@@ -169,12 +169,17 @@ record DestinationOperations(Triggers triggers, TableService service) {
         "DisableKinesisStreamingDestination",
         ENABLE.shape,
         ENABLE.table,
-        request ->
-            change(
-                request.need(ENABLE.table),
-                table ->
-                    active(table, request.need(ENABLE.stream), "DISABLE")
-                        .with(Status.DISABLING, "", now())));
+        request -> {
+          if (request.has(ENABLE.configuration)) {
+            throw ApiException.validation(
+                "Stream cannot be disabled using " + ENABLE_CONFIGURATION + " parameters");
+          }
+          return change(
+              request.need(ENABLE.table),
+              table ->
+                  active(table, request.need(ENABLE.stream), "DISABLE")
+                      .with(Status.DISABLING, "", now()));
+        });
   }
 
   private static KinesisDestination active(Table table, String arn, String operation) {

@@ -9,6 +9,7 @@ import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.table.TableJson;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 
@@ -45,11 +46,11 @@ final class BackupJson {
     out.end();
   }
 
-  static void description(Backup backup, RetentionLimits retention, JsonOut out) {
+  static void description(Backup backup, RetentionLimits retention, Arns arns, JsonOut out) {
     out.object("BackupDescription");
     details(backup, retention, out);
     source(backup, out);
-    features(backup.table(), out);
+    features(backup.table(), arns, out);
     out.end();
   }
 
@@ -75,7 +76,7 @@ final class BackupJson {
         .end();
   }
 
-  private static void features(Table table, JsonOut out) {
+  private static void features(Table table, Arns arns, JsonOut out) {
     out.object("SourceTableFeatureDetails");
     if (!table.schema().localIndexes().isEmpty()) {
       out.array("LocalSecondaryIndexes");
@@ -99,6 +100,9 @@ final class BackupJson {
           .bool("StreamEnabled", true)
           .string("StreamViewType", stream.view().name())
           .end();
+    }
+    if (table.settings().keyed()) {
+      TableJson.encryption("ENABLED", table.settings().kmsKey(), arns, out);
     }
     // A backup never changes, so a change in progress counts as complete, as it does for streams.
     Expiry expiry = table.derivedState().expiry();

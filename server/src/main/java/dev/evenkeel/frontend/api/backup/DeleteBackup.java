@@ -53,7 +53,7 @@ final class DeleteBackup implements Operation.Blocking {
       throw BackupRules.notFound(backup.arn());
     }
     JsonOut out = JsonOut.start();
-    BackupJson.description(deleted, rules.retention(), out);
+    BackupJson.description(deleted, rules.retention(), rules.arns(), out);
     return Response.ok(out);
   }
 

@@ -33,7 +33,7 @@ final class DescribeBackup implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     JsonOut out = JsonOut.start();
-    BackupJson.description(rules.byArn(request.need(ARN)), rules.retention(), out);
+    BackupJson.description(rules.byArn(request.need(ARN)), rules.retention(), rules.arns(), out);
     return Response.ok(out);
   }
 }

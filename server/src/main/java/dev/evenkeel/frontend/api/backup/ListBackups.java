@@ -26,7 +26,7 @@ final class ListBackups implements Operation.Blocking {
   private static final Member<String> START_AFTER =
       INPUT.optional("ExclusiveStartBackupArn", BackupRules.ARN);
   private static final Member<String> TYPE =
-      INPUT.optional("BackupType", Shape.enumeration("USER", "SYSTEM", "AWS_BACKUP", ALL));
+      INPUT.optional("BackupType", Shape.enumeration(ALL, "AWS_BACKUP", "USER", "SYSTEM"));
   private static final Structure SHAPE = INPUT.build();
 
   private final TableResolver tables;

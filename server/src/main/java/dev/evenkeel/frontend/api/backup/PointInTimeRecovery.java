@@ -35,6 +35,7 @@ final class PointInTimeRecovery {
     if (recovery != null) {
       RestorableTimes times = RestorableTimes.of(table, recovery, rules.requireArchive());
       out.number("RecoveryPeriodInDays", recovery.days())
+          .number("PointInTimeRecoveryWindowDays", recovery.days())
           .seconds("EarliestRestorableDateTime", times.earliestMillis())
           .seconds("LatestRestorableDateTime", times.latestMillis());
     }

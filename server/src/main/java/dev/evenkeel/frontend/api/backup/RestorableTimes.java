@@ -15,7 +15,6 @@ public record RestorableTimes(
     RecoveryWindow window, long earliest, long now, BackupOperations.Archive archive) {
   private static final long MILLI = 1_000;
 
-  /// Tolerance for clients that send times in whole seconds.
   private static final long SECOND = 1_000_000;
 
   /// An archive that lags by no more than this will catch up soon, so a restore waits for it.
@@ -43,12 +42,28 @@ public record RestorableTimes(
 
   /// Returns the start of the latest period without a gap. Earlier times may be restorable too.
   long earliestMillis() {
-    return Math.ceilDiv(Math.max(earliest, window.continuousSince(latest())), MILLI);
+    long afterGap = window.continuousSince(latest());
+    return afterGap > earliest ? Math.ceilDiv(afterGap, MILLI) : firstSecond() / MILLI;
+  }
+
+  /// As on AWS, the period begins with the whole second in which recovery was enabled.
+  private long firstSecond() {
+    return earliest - Math.floorMod(earliest, SECOND);
+  }
+
+  /// Whether a time is before the recovery period.
+  public boolean isTooEarly(long millis) {
+    return TimeUnit.MILLISECONDS.toMicros(millis) < firstSecond();
   }
 
   /// Returns the latest time that is durable in the archive, even if the region is lost.
   long latestMillis() {
-    return Math.max(earliestMillis(), latest() / MILLI);
+    return Math.max(startMillis(), latest() / MILLI);
+  }
+
+  /// Returns [#earliestMillis] before it is rounded down to a whole second.
+  private long startMillis() {
+    return Math.max(earliestMillis(), Math.ceilDiv(earliest, MILLI));
   }
 
   private long latest() {
@@ -84,8 +99,8 @@ public record RestorableTimes(
         !archive.isFull().getAsBoolean()
             && now - window.latest() <= LAG_MAX
             && (!isDeleted || window.hasEnd());
-    long last = Math.max(earliestMillis() * MILLI, willCatchUp ? now : window.latest());
-    if (time > last || time < earliest - SECOND) {
+    long last = Math.max(startMillis() * MILLI, willCatchUp ? now : window.latest());
+    if (time > last || time < firstSecond()) {
       throw invalid(
           "RestoreDateTime '"
               + Instant.ofEpochMilli(time / MILLI)

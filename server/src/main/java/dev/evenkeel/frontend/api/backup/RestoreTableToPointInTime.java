@@ -65,8 +65,8 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
     if (request.get(LATEST, false) == (chosen != null)) {
       throw ApiException.validation(
           chosen == null
-              ? "Must set exactly one of RestoreDateTime and UseLatestRestorableTime"
-              : "Both RestoreDateTime and UseLatestRestorableTime cannot be set");
+              ? "Invalid Request: Either one of RestoreDateTime or UseLatestRestorableTime must be specified, but not both"
+              : "Invalid Request: Both RestoreDateTime and UseLatestRestorableTime cannot be set for point-in-time restore request. Please specify either RestoreDateTime time or UseLatestRestorableTime");
     }
     rules.requireLocal(source);
     Table table = table(source);

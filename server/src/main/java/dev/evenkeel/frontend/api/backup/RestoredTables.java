@@ -211,7 +211,20 @@ public final class RestoredTables {
     tables.checkTableQuota();
   }
 
-  private static ApiException exists(String name) {
+  private ApiException exists(String name) {
+    @Nullable Table table = tables.catalogue().find(name);
+    @Nullable RestoreState restore =
+        table == null || table.status() == Table.Status.DELETING ? null : table.restoreState();
+    if (restore != null && !restore.isImport()) {
+      return ApiException.of(
+          ApiException.Kind.TABLE_IN_USE,
+          restore.backupArn().isEmpty()
+              ? "Table is in the process of being created: " + name
+              : "Table: "
+                  + name
+                  + " is already being restored from backup: "
+                  + restore.backupArn());
+    }
     return ApiException.of(ApiException.Kind.TABLE_ALREADY_EXISTS, "Table already exists: " + name);
   }
 

@@ -51,6 +51,10 @@ final class UpdateContinuousBackups implements Operation.Blocking {
   public Response run(Members request) {
     PointInTimeRecovery.checkExists(tables, request.need(TABLE_NAME));
     Members requested = request.need(RECOVERY);
+    if (!requested.need(ENABLED) && requested.has(DAYS)) {
+      throw ApiException.validation(
+          "Invalid Request: Cannot specify RecoveryPeriodInDays when disabling point-in-time recovery.");
+    }
     if (requested.need(ENABLED)) {
       if (rules.archive() == null) {
         throw ApiException.of(

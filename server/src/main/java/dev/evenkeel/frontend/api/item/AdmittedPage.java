@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.PageRead;
 import dev.evenkeel.cluster.message.SearchOutcome;
 import dev.evenkeel.cluster.message.VectorSearch;
 import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Capacity;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param table null if the table has just been deleted
 /// @param partition the table partition key shared by the whole range, or null if there is none
 /// @param past what to read instead of the current state, or null
+/// @param hashesTies see [HashedTies]
 public record AdmittedPage(
     RequestRouter router,
     TableAdmission admission,
@@ -29,11 +31,14 @@ public record AdmittedPage(
     @Nullable AttributeValue partition,
     boolean consistent,
     Interference.@Nullable PastState past,
-    Interference interference) {
+    Interference interference,
+    boolean hashesTies) {
   /// See [RequestRouter#pageFromMemory].
   @Nullable Page fromMemory(PageRead read) {
     @Nullable Page page =
-        past != null ? null : router.pageFromMemory(range.partitioning(), read, consistent);
+        past != null || hashesTies
+            ? null
+            : router.pageFromMemory(range.partitioning(), read, consistent);
     if (page != null && isShortened(read, page)) {
       page = router.pageFromMemory(range.partitioning(), read.ofFirstItem(), consistent);
     }
@@ -46,18 +51,30 @@ public record AdmittedPage(
 
   /// See [RequestRouter#page]. Blocks.
   ///
+  /// @param startKey the key after which the read's range begins, or null
   /// @throws ApiException if the read fails or a partition throttles it
-  public Page read(PageRead read, BooleanSupplier abandoned) {
+  public Page read(PageRead read, @Nullable BinaryItem startKey, BooleanSupplier abandoned) {
     Page page =
         call(() -> {
-          Page whole = page(read, abandoned);
-          return isShortened(read, whole) ? page(read.ofFirstItem(), abandoned) : whole;
+          Page whole = page(read, startKey, abandoned);
+          return isShortened(read, whole) ? page(read.ofFirstItem(), startKey, abandoned) : whole;
         });
-    settle(page);
-    return page;
+    boolean mayBeScan = partition == null && !read.descending();
+    Page billed =
+        mayBeScan && table != null && table.settings().capacity().onDemand()
+            ? ScanCharge.of(page, read, range)
+            : page;
+    settle(billed);
+    return billed;
   }
 
-  private Page page(PageRead read, BooleanSupplier abandoned) {
+  private Page page(PageRead read, @Nullable BinaryItem startKey, BooleanSupplier abandoned) {
+    return hashesTies
+        ? new HashedTies(range, read, each -> storedPage(each, () -> false)).page(startKey)
+        : storedPage(read, abandoned);
+  }
+
+  private Page storedPage(PageRead read, BooleanSupplier abandoned) {
     return past != null
         ? past.page(read)
         : router.page(range.partitioning(), read, consistent, abandoned);

@@ -36,12 +36,16 @@ public final class AdmittedRouter {
   private final Interference interference;
   private final Runnable countThrottled;
 
+  /// See [HashedTies].
+  private final boolean hashesTies;
+
   AdmittedRouter(
       RequestRouter router,
       Catalogue catalogue,
       TableAdmission admission,
-      Interference interference) {
-    this(router, catalogue, admission, interference, admission::throttledRequest);
+      Interference interference,
+      boolean hashesTies) {
+    this(router, catalogue, admission, interference, hashesTies, admission::throttledRequest);
   }
 
   private AdmittedRouter(
@@ -49,7 +53,9 @@ public final class AdmittedRouter {
       Catalogue catalogue,
       TableAdmission admission,
       Interference interference,
+      boolean hashesTies,
       Runnable countThrottled) {
+    this.hashesTies = hashesTies;
     this.interference = interference;
     this.router = router;
     this.catalogue = catalogue;
@@ -58,7 +64,7 @@ public final class AdmittedRouter {
   }
 
   AdmittedRouter with(TableAdmission other, Interference faults) {
-    return new AdmittedRouter(router, catalogue, other, faults);
+    return new AdmittedRouter(router, catalogue, other, faults, hashesTies);
   }
 
   /// Returns a router for one batch request. The batch counts as one throttled request, however
@@ -70,6 +76,7 @@ public final class AdmittedRouter {
         catalogue,
         admission,
         interference,
+        hashesTies,
         () -> {
           if (!counted.getAndSet(true)) {
             countThrottled.run();
@@ -302,7 +309,15 @@ public final class AdmittedRouter {
             : interference.pastState(table, range instanceof GlobalRange);
     AdmittedPage page =
         new AdmittedPage(
-            router, admission, table, range, partition, consistent, past, interference);
+            router,
+            admission,
+            table,
+            range,
+            partition,
+            consistent,
+            past,
+            interference,
+            hashesTies && range.indexName() != null);
     if (table != null) {
       long number = range.partitioning().table();
       ApiException rejection = admission.read(table, number, Capacity.readHalves(0, consistent));

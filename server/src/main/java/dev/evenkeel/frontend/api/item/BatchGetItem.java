@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.ReadRejected;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.ExpressionKind;
+import dev.evenkeel.data.expression.ExpressionScope;
 import dev.evenkeel.data.expression.Projection;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
@@ -183,6 +184,7 @@ final class BatchGetItem implements Operation.WithCaller {
 
   private List<TableRequests> tables(Map<String, Members> requestItems) {
     rejectMixedParameters(requestItems.values());
+    requestItems.values().forEach(in -> ExpressionScope.checkNames(in.get(NAMES)));
     List<Parsed> parsed = new ArrayList<>();
     int count = 0;
     for (Map.Entry<String, Members> ofTable : requestItems.entrySet()) {
@@ -190,10 +192,11 @@ final class BatchGetItem implements Operation.WithCaller {
       count += each.keys.size();
       parsed.add(each);
     }
+    parsed.forEach(each -> BatchKeys.requireDistinct(each.keys));
     if (count > Limits.BATCH_GET_KEYS_MAX) {
       throw ApiException.validation("Too many items requested for the BatchGetItem call");
     }
-    parsed.forEach(each -> BatchKeys.requireDistinct(each.keys));
+    ItemService.requireOneAccount(requestItems.keySet());
     List<TableRequests> tables = new ArrayList<>();
     BatchKeys keys = new BatchKeys();
     parsed.forEach(each -> tables.add(resolve(each, keys)));

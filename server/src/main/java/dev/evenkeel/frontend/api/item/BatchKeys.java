@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Detects duplicate items in a batch, whether their table is given by name or by ARN.
-final class BatchKeys {
+public final class BatchKeys {
   private record Item(long table, ItemKeys.Key key) {}
 
   /// A key as it is spelled in the request.
@@ -17,7 +17,7 @@ final class BatchKeys {
   private final Set<Written> written = new HashSet<>();
 
   /// @throws ApiException a ValidationException if the batch already contains the item
-  void add(TableSchema table, ItemKeys.Key key) {
+  public void add(TableSchema table, ItemKeys.Key key) {
     if (!items.add(new Item(table.id(), key))) {
       throw duplicateError();
     }

@@ -170,6 +170,7 @@ final class BatchWriteItem implements Operation.WithCaller {
               .map(each -> each.need(DELETE_REQUEST).need(KEY))
               .toList());
     }
+    ItemService.requireOneAccount(requestItems.keySet());
     List<Request> requests = new ArrayList<>(count);
     BatchKeys keys = new BatchKeys();
     requestItems.forEach((tableName, ofTable) -> {
@@ -188,15 +189,12 @@ final class BatchWriteItem implements Operation.WithCaller {
 
   /// Performs the checks that do not need the table.
   private static void check(Members request) {
-    if (request.has(PUT_REQUEST) && request.has(DELETE_REQUEST)) {
+    if (request.has(PUT_REQUEST) == request.has(DELETE_REQUEST)) {
       throw ApiException.validation(
           "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the"
               + " supported datatypes");
     }
-    if (!request.has(PUT_REQUEST) && !request.has(DELETE_REQUEST)) {
-      throw ApiException.validation(
-          "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes");
-    }
+
     Members put = request.get(PUT_REQUEST);
     if (put != null) {
       ItemWrites.checkSize(put.need(ITEM));

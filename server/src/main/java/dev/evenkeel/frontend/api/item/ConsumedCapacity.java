@@ -117,7 +117,10 @@ public final class ConsumedCapacity {
       if (!vectorIndexBytes.isEmpty()) {
         out.object("VectorIndexes");
         vectorIndexBytes.forEach((index, bytes) ->
-            out.object(index).decimal("VectorWriteRequestBytes", (double) bytes).end());
+            out.object(index)
+                .decimal("VectorWriteRequestBytes", (double) bytes)
+                .decimal("VectorWriteRequestUnits", (double) bytes)
+                .end());
         out.end();
       }
     }

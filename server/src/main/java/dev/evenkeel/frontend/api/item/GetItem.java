@@ -42,7 +42,8 @@ public final class GetItem implements Operation {
       INPUT.optional("ProjectionExpression", Shape.string());
   private static final Member<SequencedMap<String, String>> NAMES =
       INPUT.optional("ExpressionAttributeNames", ItemShapes.NAMES);
-  private static final Structure SHAPE = INPUT.build();
+  private static final Structure SHAPE =
+      INPUT.buildValidatingFirst(TABLE_NAME, KEY, ATTRIBUTES_TO_GET);
   private static final ProjectionParameters.Keys PROJECTION =
       new ProjectionParameters.Keys(PROJECTION_EXPRESSION, ATTRIBUTES_TO_GET, NAMES);
 

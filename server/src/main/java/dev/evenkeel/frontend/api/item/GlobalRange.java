@@ -15,6 +15,7 @@ import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.Partitioning;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,26 @@ public record GlobalRange(GlobalIndex index) implements SearchRange {
   @Override
   public Partitioning partitioning() {
     return index.partitioning();
+  }
+
+  @Override
+  public String indexName() {
+    return index.name();
+  }
+
+  @Override
+  public List<KeyAttribute> orderingAttributes() {
+    return index.keys().own();
+  }
+
+  @Override
+  public StoredKeys.Range tiesOf(BinaryItem entry) {
+    return of(
+        new IndexCondition(
+            index.keys().partition().stream()
+                .map(key -> SearchRange.equalTo(key, entry).operand())
+                .toList(),
+            index.keys().sort().stream().map(key -> SearchRange.equalTo(key, entry)).toList()));
   }
 
   /// Returns the range that a key condition selects.

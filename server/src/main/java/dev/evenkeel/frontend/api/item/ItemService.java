@@ -8,6 +8,7 @@ import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.ServiceArn;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
@@ -15,6 +16,7 @@ import dev.evenkeel.frontend.api.Attempt;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.frontend.api.wire.TableArn;
 import dev.evenkeel.platform.memory.HeapCache;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.platform.telemetry.RequestMeters;
@@ -33,17 +35,19 @@ public final class ItemService {
   private final ClusterVersion version;
   private final Interference interference;
 
+  /// @param hashesTies whether tied index entries are read in the order of a hash, as on AWS
   public ItemService(
       Catalogue catalogue,
       RequestRouter router,
       TableAdmission admission,
       IndexWait indexWait,
       ClusterVersion version,
-      HeapCache cache) {
+      HeapCache cache,
+      boolean hashesTies) {
     this.version = version;
     this.catalogue = catalogue;
     this.admission = admission;
-    this.router = new AdmittedRouter(router, catalogue, admission, Interference.NONE);
+    this.router = new AdmittedRouter(router, catalogue, admission, Interference.NONE, hashesTies);
     this.interference = Interference.NONE;
     this.indexWait = indexWait;
     this.expressions = new Expressions(cache);
@@ -104,7 +108,7 @@ public final class ItemService {
   public @Nullable GlobalIndex globalIndex(
       Table table, @Nullable String name, boolean consistent, String onVector) {
     TableIndex index = name == null ? null : table.derivedState().index(name);
-    if (index == null || index.status() == TableIndex.Status.DELETING) {
+    if (index == null || index.isAllocating() || index.status() == TableIndex.Status.DELETING) {
       return null;
     }
     if (index.isVector()) {
@@ -143,8 +147,26 @@ public final class ItemService {
   /// @throws ApiException a ResourceNotFoundException if the table does not exist or cannot serve
   ///   items
   public Table tableEntry(String nameOrArn) {
+    if (!TableArn.account(nameOrArn).equals(ServiceArn.ACCOUNT)) {
+      throw ApiException.otherAccount();
+    }
     Attempt.onLookup();
     return catalogue.table(nameOrArn);
+  }
+
+  /// Checks the tables of a batch or a transaction. Call before looking up any of them.
+  ///
+  /// @throws ApiException a ValidationException if the tables belong to several accounts
+  static void requireOneAccount(Iterable<String> namesOrArns) {
+    @Nullable String first = null;
+    for (String table : namesOrArns) {
+      String account = TableArn.account(table);
+      if (first != null && !first.equals(account)) {
+        throw ApiException.validation(
+            "Invalid request! All tables in the request must be from a single account.");
+      }
+      first = account;
+    }
   }
 
   /// Returns the schema of the table with this name or ARN.

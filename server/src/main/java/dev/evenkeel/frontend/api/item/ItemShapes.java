@@ -28,7 +28,7 @@ public final class ItemShapes {
   public static final Shape<SequencedMap<String, String>> NAMES =
       Shape.map(Shape.string(), ATTRIBUTE_NAME);
   static final Shape<String> INDEX_NAME = Shape.name(3, 255);
-  static final Shape<String> CONDITIONAL_OPERATOR = Shape.enumeration("AND", "OR");
+  static final Shape<String> CONDITIONAL_OPERATOR = Shape.enumeration("OR", "AND");
   static final Shape<String> RETURN_VALUES =
       Shape.enumeration("ALL_NEW", "UPDATED_OLD", "ALL_OLD", "NONE", "UPDATED_NEW");
   public static final Shape<String> RETURN_CONSUMED_CAPACITY =

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class ItemWrites {
   private ItemWrites() {}
 
-  /// Checks the item size limit. Call before looking up the table.
+  /// Checks the item size limit. Only PutItem looks up the table first.
   public static void checkSize(BinaryItem item) {
     if (item.size() > Limits.ITEM_BYTES_MAX) {
       throw tooLarge();

@@ -77,12 +77,12 @@ final class PutItem implements Operation {
     parameters.checkCombination();
     BinaryItem item = in.need(ITEM);
     WriteResponse.Attributes attributes = WriteResponse.oldOrNone(in.get(RETURN_VALUES, "NONE"));
-    ItemWrites.checkSize(item);
     Condition condition = parameters.condition();
     String tableName = in.need(TABLE_NAME);
     reply.markRequestValid();
     Table entry = service.tableEntry(tableName);
     TableSchema table = entry.schema();
+    ItemWrites.checkSize(item);
     ItemWrite write = ItemWrites.put(entry, item, condition);
     WriteResponse response =
         new WriteResponse(

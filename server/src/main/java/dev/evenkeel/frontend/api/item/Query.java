@@ -110,7 +110,6 @@ public final class Query implements Operation {
         .declare(needs);
   }
 
-  /// Unlike Scan, Query prefixes every error about Select that the request alone shows.
   private SearchRange source(Table table, Members in) {
     @Nullable GlobalIndex global =
         service.globalIndex(table, in.get(INDEX_NAME), false, ON_VECTOR_INDEX);
@@ -153,7 +152,7 @@ public final class Query implements Operation {
             parameters.filter(),
             query.fetch(selection));
     if (in.has(INDEX_NAME) && read.filter() != null) {
-      query.requireFilterProjected(in.need(INDEX_NAME), read.filter().attributes());
+      query.requireFilterProjected(read.filter().attributes());
     }
     boolean consistent = in.get(CONSISTENT_READ, false);
     PageResponse response =
@@ -176,7 +175,11 @@ public final class Query implements Operation {
             ItemService.await(caughtUp);
             PageRead bounded = read.withBytesMax(reply.budget().reservePage(read.bytesMax()));
             return response.of(
-                trimmed(admitted.read(bounded, reply::isAbandoned), query, read), reply.budget());
+                trimmed(
+                    admitted.read(bounded, in.get(EXCLUSIVE_START_KEY), reply::isAbandoned),
+                    query,
+                    read),
+                reply.budget());
           };
       reply.completeBlocking(tasks, found);
     }

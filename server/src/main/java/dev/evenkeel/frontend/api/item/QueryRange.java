@@ -60,6 +60,25 @@ public record QueryRange(TableSchema table, @Nullable LocalIndex index) implemen
   }
 
   @Override
+  public @Nullable String indexName() {
+    return index == null ? null : index.name();
+  }
+
+  @Override
+  public List<KeyAttribute> orderingAttributes() {
+    return keys().attributes();
+  }
+
+  @Override
+  public StoredKeys.Range tiesOf(BinaryItem entry) {
+    @Nullable KeyAttribute sort = keys().sort();
+    return of(
+        new KeyCondition(
+            SearchRange.equalTo(keys().partition(), entry).operand(),
+            sort == null ? null : SearchRange.equalTo(sort, entry)));
+  }
+
+  @Override
   public Partitioning partitioning() {
     return table.partitioning();
   }

@@ -7,6 +7,7 @@ import dev.evenkeel.data.codec.IndexKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Limits;
@@ -128,10 +129,12 @@ final class Scan implements Operation {
             : new GlobalRange(global);
     StoredKeys.Range range = scan.segment(segment.number, segment.total);
     BinaryItem startKey = in.get(EXCLUSIVE_START_KEY);
+    PageRead.@Nullable Fetch fetch = scan.fetch(selection);
     if (startKey != null) {
       try {
         range = after(scan, startKey, range, segment);
       } catch (ApiException invalid) {
+        rejectWrongIndexKey(scan, startKey);
         rejectEmptyIndexKey(table, scan, in.get(INDEX_NAME), startKey);
         throw invalid;
       }
@@ -143,14 +146,14 @@ final class Scan implements Operation {
             in.get(LIMIT, Integer.MAX_VALUE),
             reply.budget().reservePage(Limits.PAGE_BYTES_MAX),
             parameters.filter(),
-            scan.fetch(selection));
+            fetch);
     service.awaitCaughtUp(table.schema(), scan);
     boolean consistent = in.get(CONSISTENT_READ, false);
     Page page =
         service
             .router()
             .admit(table.schema(), scan, null, consistent)
-            .read(read, reply::isAbandoned);
+            .read(read, startKey, reply::isAbandoned);
     return new PageResponse(
             service.router(),
             tableName,
@@ -159,6 +162,17 @@ final class Scan implements Operation {
             consistent,
             in.get(RETURN_CONSUMED_CAPACITY))
         .of(page, reply.budget());
+  }
+
+  /// In the Scan of an index, AWS words a wrong type in the start key as it does in an item.
+  private static void rejectWrongIndexKey(SearchRange scan, BinaryItem startKey) {
+    @Nullable String index = scan.indexName();
+    for (KeySchema.KeyAttribute key : scan.keyAttributes()) {
+      AttributeValue.@Nullable Type type = startKey.type(key.name());
+      if (index != null && type != null && type != key.type()) {
+        throw IndexKeys.mismatch(index, key, type);
+      }
+    }
   }
 
   /// In a Scan, AWS words an empty value in the start key as a fault of an index's key. If the

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageRead;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.expression.SortRange;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
@@ -22,6 +23,15 @@ import org.jspecify.annotations.Nullable;
 public sealed interface SearchRange permits QueryRange, GlobalRange {
   String INVALID = "The provided starting key is invalid";
   String OUTSIDE_SORT_RANGE = "The provided starting key does not match the range key predicate";
+
+  /// Returns null for the table itself.
+  @Nullable String indexName();
+
+  /// Returns the attributes that order the entries: the index's own key, or the table's.
+  List<KeyAttribute> orderingAttributes();
+
+  /// Returns the range of all entries that have the same [#orderingAttributes] as this one.
+  StoredKeys.Range tiesOf(BinaryItem entry);
 
   /// Returns the partitions that hold the keys.
   Partitioning partitioning();
@@ -47,12 +57,12 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
   /// Checks the filter of a query by index key. A scan has no such restriction.
   ///
   /// @throws ApiException a ValidationException unless the index projects all the attributes
-  default void requireFilterProjected(String index, Collection<String> filtered) {
+  default void requireFilterProjected(Collection<String> filtered) {
     List<String> missing = filtered.stream().filter(name -> !projects(name)).toList();
     if (!missing.isEmpty()) {
       throw ApiException.validation(
           "One or more parameter values were invalid: Secondary index "
-              + index
+              + indexName()
               + " does not project one or more filter attributes: "
               + missing);
     }
@@ -73,6 +83,12 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
       StoredKeys.Range collection,
       boolean descending) {
     byte[] stored = storedKey(startKey);
+    boolean hasSortCondition =
+        !Arrays.equals(range.from(), collection.from())
+            || !Arrays.equals(range.to(), collection.to());
+    if (indexName() != null && hasSortCondition && !isWithin(stored, collection)) {
+      throw ApiException.validation("The query can return at most one row and cannot be restarted");
+    }
     if (!isWithin(stored, range)) {
       throw ApiException.validation(
           isWithin(stored, collection)
@@ -154,6 +170,12 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
           Objects.requireNonNull(item.get(attribute.name()), "missing key attribute"));
     }
     return attributes;
+  }
+
+  /// Returns the condition that a key attribute equals its value in the entry.
+  static SortRange equalTo(KeyAttribute attribute, BinaryItem entry) {
+    return new SortRange(
+        SortRange.Operator.EQ, Objects.requireNonNull(entry.get(attribute.name())), null);
   }
 
   private static boolean isWithin(byte[] stored, StoredKeys.Range range) {

@@ -33,6 +33,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -46,6 +47,10 @@ import org.jspecify.annotations.Nullable;
 /// [SearchVectors](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_SearchVectors.html)
 final class SearchVectors implements Operation {
   private static final long CHARGED_BYTES_MIN = 1_024;
+
+  /// What AWS charges for each result in addition to its entry.
+  private static final int RESULT_BYTES = 66;
+
   private static final int OVERHEAD_BYTES = 1_024;
 
   private static final Structure.Builder INPUT = Structure.of("SearchVectorsInput");
@@ -147,6 +152,7 @@ final class SearchVectors implements Operation {
               + spec.dimensions());
     }
     SearchCondition condition = SearchCondition.of(parsed.condition, spec);
+    boolean isCharged = ConsumedCapacity.isRequested(in.get(RETURN_CONSUMED_CAPACITY));
     VectorSearch search =
         new VectorSearch(
             new VectorSearch.Layout(
@@ -159,14 +165,14 @@ final class SearchVectors implements Operation {
             vector,
             count,
             condition.filter(),
-            returned(index, parsed.projection));
+            isCharged ? charged(index, parsed.projection) : returned(index, parsed.projection));
     GlobalRange range = new GlobalRange(index);
     service.awaitCaughtUp(table.schema(), range);
     SearchOutcome.Found found =
         service.router().admit(table.schema(), range, null, false).search(search, budget);
     JsonOut out = results(found, spec, parsed.projection, budget);
-    if (ConsumedCapacity.isRequested(in.get(RETURN_CONSUMED_CAPACITY))) {
-      long bytes = Math.max(CHARGED_BYTES_MIN, found.compared() * Float.BYTES * vector.length);
+    if (isCharged) {
+      long bytes = chargedBytes(found, spec, parsed.projection);
       out.object("ConsumedCapacity").decimal("VectorSearchRequestBytes", (double) bytes).end();
     }
     return Response.ok(out);
@@ -183,9 +189,7 @@ final class SearchVectors implements Operation {
     for (SearchOutcome.Match match : found.matches()) {
       // The vector is returned only if the request names it.
       if (projection == null) {
-        out.object()
-            .name("Item")
-            .item(match.entry().with(Collections.singletonMap(spec.attribute(), null)));
+        out.object().name("Item").item(withoutVector(match, spec));
       } else {
         write(
             projection.apply(Vectors.withList(match.entry(), spec.attribute())),
@@ -254,5 +258,35 @@ final class SearchVectors implements Operation {
       return projection.topLevelNames();
     }
     return index.projection() == LocalIndex.Projection.ALL ? null : index.projectedNames();
+  }
+
+  /// Returns the attributes to read for a search that reports its size, or null for all.
+  private static @Nullable Set<String> charged(GlobalIndex index, @Nullable Projection projection) {
+    if (index.projection() == LocalIndex.Projection.ALL) {
+      return null;
+    }
+    Set<String> names = new HashSet<>(index.projectedNames());
+    if (projection != null) {
+      names.addAll(projection.topLevelNames());
+    }
+    return names;
+  }
+
+  /// Returns the billed size of a search: the vectors that it compared, and each result's entry,
+  /// whatever the request projects. A result's vector counts again if it is returned.
+  private static long chargedBytes(
+      SearchOutcome.Found found, VectorSpec spec, @Nullable Projection projection) {
+    long vectorBytes = (long) Float.BYTES * spec.dimensions();
+    boolean returnsVector =
+        projection != null && projection.topLevelNames().contains(spec.attribute());
+    long bytes = found.compared() * vectorBytes;
+    for (SearchOutcome.Match match : found.matches()) {
+      bytes += RESULT_BYTES + withoutVector(match, spec).size() + (returnsVector ? vectorBytes : 0);
+    }
+    return Math.max(CHARGED_BYTES_MIN, bytes);
+  }
+
+  private static BinaryItem withoutVector(SearchOutcome.Match match, VectorSpec spec) {
+    return match.entry().with(Collections.singletonMap(spec.attribute(), null));
   }
 }

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.wire.HashOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,11 @@ public record Selection(boolean countOnly, @Nullable Projection projection, bool
           projection.topLevelNames().stream().filter(name -> !range.projects(name)).toList();
       if (!missing.isEmpty()) {
         throw ApiException.validation(
-            INVALID + "Global secondary index " + index.name() + " does not project " + missing);
+            INVALID
+                + "Global secondary index "
+                + index.name()
+                + " does not project "
+                + HashOrder.of(missing));
       }
     }
   }

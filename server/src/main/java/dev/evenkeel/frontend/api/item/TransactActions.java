@@ -60,12 +60,11 @@ final class TransactActions {
         Member<BinaryItem> key,
         ItemWrite.Change change,
         boolean changes) {
-      ConditionParameters parsed = of(in, expressions);
-      BinaryItem found = in.need(key);
+      @Nullable Condition parsed = of(in, expressions).condition();
       return new ParsedAction(
           in.need(tableName),
-          lookup(found),
-          parsed.condition(),
+          lookup(in.need(key)),
+          parsed,
           _ -> change,
           returnsItem(in),
           0,
@@ -161,6 +160,7 @@ final class TransactActions {
       parameters.checkCombination(UPDATE_EXPRESSION, null);
       BinaryItem key = in.need(KEY);
       ConditionParameters.WithUpdate parsed = parameters.withUpdate(UPDATE_EXPRESSION, null);
+      parsed.update().checkSize();
       return new ParsedAction(
           in.need(PARAMETERS.tableName),
           lookup(key),

@@ -83,6 +83,7 @@ public final class TransactGetItems implements Operation.WithCaller {
       service.count(caller, get.need(TABLE_NAME), false);
       projections.add(projection(get));
     }
+    ItemService.requireOneAccount(() -> gets.stream().map(get -> get.need(TABLE_NAME)).iterator());
     return response(
         in, gets, projections, transactions.read(items(gets, projections), budget), budget);
   }

@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.item;
 
 import dev.evenkeel.cluster.message.TransactionAction;
-import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.IntToLongFunction;
 
 /// Atomically puts, updates, deletes and checks up to 100 items in one or more tables.
 ///
@@ -93,6 +93,8 @@ final class TransactWriteItems implements Operation.WithCaller {
   public Response run(Members in, Caller caller) {
     List<TransactActions.ParsedAction> parsed = parse(in.need(TRANSACT_ITEMS));
     parsed.forEach(each -> service.count(caller, each.tableName(), true));
+    List<String> tables = parsed.stream().map(TransactActions.ParsedAction::tableName).toList();
+    ItemService.requireOneAccount(tables);
     List<TransactionAction> actions = new ArrayList<>();
     TransactionKeys keys = new TransactionKeys();
     for (TransactActions.ParsedAction each : parsed) {
@@ -102,7 +104,6 @@ final class TransactWriteItems implements Operation.WithCaller {
       }
     }
     keys.check();
-    List<String> tables = parsed.stream().map(TransactActions.ParsedAction::tableName).toList();
     WriteResult result =
         transactions.write(
             in.get(CLIENT_REQUEST_TOKEN),
@@ -116,9 +117,19 @@ final class TransactWriteItems implements Operation.WithCaller {
           response(
               in,
               TransactionCapacity.written(tables, actions, effects),
-              collections(parsed, actions, effects));
+              collections(parsed, actions, i -> effects.get(i).collectionBytes()));
+      // The ledger does not keep the sizes, so a repeated request gets the lowest estimate.
       case WriteResult.Repeated _ ->
-          response(in, repeated(in, tables, actions), new LinkedHashMap<>());
+          response(
+              in,
+              repeated(in, tables, actions),
+              collections(
+                  parsed,
+                  actions,
+                  i ->
+                      actions.get(i).write().table().localIndexes().isEmpty()
+                          ? ItemCollectionMetrics.UNKNOWN
+                          : 0));
       default -> throw TransactionErrors.of(result);
     };
   }
@@ -169,17 +180,18 @@ final class TransactWriteItems implements Operation.WithCaller {
         : new LinkedHashMap<>();
   }
 
+  /// @param bytes the size of the item collection of the action at a position
   private static SequencedMap<String, List<ItemCollectionMetrics>> collections(
       List<TransactActions.ParsedAction> parsed,
       List<TransactionAction> actions,
-      List<WriteOutcome.Effect> effects) {
+      IntToLongFunction bytes) {
     SequencedMap<String, List<ItemCollectionMetrics>> collections = new LinkedHashMap<>();
-    for (int i = 0; i < effects.size(); i++) {
+    for (int i = 0; i < actions.size(); i++) {
       ItemCollectionMetrics collection =
           ItemCollectionMetrics.of(
               actions.get(i).write().table(),
               actions.get(i).write().partition(),
-              effects.get(i).collectionBytes());
+              bytes.applyAsLong(i));
       if (collection.isKnown() && parsed.get(i).changes()) {
         collections
             .computeIfAbsent(parsed.get(i).tableName(), _ -> new ArrayList<>())

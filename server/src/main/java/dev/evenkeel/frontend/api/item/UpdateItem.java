@@ -88,6 +88,7 @@ final class UpdateItem implements Operation {
 
     TableSchema table = service.table(tableName);
     ItemWrite write = ItemWrites.update(table, key, parsed.update(), parsed.condition());
+    parsed.update().checkSize();
     WriteResponse response =
         new WriteResponse(
             tableName,

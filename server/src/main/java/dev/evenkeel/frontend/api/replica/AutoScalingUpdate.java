@@ -56,13 +56,18 @@ final class AutoScalingUpdate {
       throw ApiException.validation(
           "Auto scaling cannot be enabled when BillingMode is PAY_PER_REQUEST");
     }
+    if (!update.has(NEW_POLICY)) {
+      throw ApiException.validation(
+          "Failed to update settings for global table with name: ‘"
+              + table.name()
+              + "’: Parameters 'ScalingPolicyUpdate' are required unless auto scaling is being disabled.");
+    }
     if (!update.has(MIN)
         || !update.has(MAX)
-        || !update.has(NEW_POLICY)
         || update.need(MIN) > update.need(MAX)
         || update.need(MAX) > Integer.MAX_VALUE) {
       throw ApiException.validation(
-          "Auto scaling requires ScalingPolicyUpdate, MinimumUnits, and MaximumUnits from MinimumUnits to "
+          "Auto scaling requires MinimumUnits, and MaximumUnits from MinimumUnits to "
               + Integer.MAX_VALUE);
     }
     String name =

@@ -254,7 +254,8 @@ public record CapacityRules(
   private String unchanged(String member, long value) {
     return " Current "
         + member
-        + " provisioned for the "
+        + " provisioned for "
+        + (subject.equals(TABLE) ? "the " : "")
         + subject
         + ": "
         + value

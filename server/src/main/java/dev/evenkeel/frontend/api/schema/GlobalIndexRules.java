@@ -86,7 +86,7 @@ public record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.Bil
       }
       (hash ? partition : sort).add(keys.definition(element));
     }
-    checkDistinct(partition, sort);
+    KeyRules.checkDistinct(elements);
     checkCount(partition, "HASH");
     checkCount(sort, "RANGE");
     Members projection =
@@ -97,17 +97,6 @@ public record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.Bil
         new GlobalIndex.Keys(partition, sort, table),
         ProjectionRules.type(projection),
         ProjectionRules.attributes(projection));
-  }
-
-  private static void checkDistinct(List<KeyAttribute> partition, List<KeyAttribute> sort) {
-    List<KeyAttribute> all = new ArrayList<>(partition);
-    all.addAll(sort);
-    if (all.stream().distinct().count() < all.size()) {
-      throw ApiException.validation(
-          partition.size() == 1 && sort.size() == 1
-              ? "Both the Hash Key and the Range Key element in the KeySchema have the same name"
-              : "The KeySchema contains multiple key attributes with the same name");
-    }
   }
 
   private static void checkCount(List<KeyAttribute> attributes, String type) {

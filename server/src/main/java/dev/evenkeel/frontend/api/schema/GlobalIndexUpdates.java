@@ -59,11 +59,9 @@ public final class GlobalIndexUpdates {
       throw ApiException.validation(
           INVALID + "AttributeDefinitions is not specified for index: " + index.name());
     }
-    if (definitions.isEmpty()) {
-      throw ApiException.validation(
-          "Invalid KeySchema: Some index key attribute have no definition");
-    }
-    new KeyRules(definitions).checkDefined(index.keys());
+    KeyRules rules = new KeyRules(definitions);
+    rules.checkEnoughDefinitions(index.keys());
+    rules.checkDefined(index.keys());
   }
 
   private String add(Members update) {
@@ -140,8 +138,20 @@ public final class GlobalIndexUpdates {
   /// Checks that no other index is being created or deleted. Runs before the table's own state is
   /// checked.
   ///
-  /// @throws ApiException a LimitExceededException if one is
+  /// @throws ApiException a LimitExceededException if one is, or a ResourceInUseException if the
+  ///   request creates that index again
   public void checkOneAtATime(Table table) {
+    for (GlobalIndexShape.IndexSpec given : created) {
+      @Nullable TableIndex index = table.derivedState().index(given.name());
+      if (table.servesClients() && index != null && index.status() == TableIndex.Status.CREATING) {
+        throw ApiException.of(
+            ApiException.Kind.RESOURCE_IN_USE,
+            "Attempt to change a resource which is still in use: Index is being created.  Table: "
+                + table.name()
+                + " Index: "
+                + index.name());
+      }
+    }
     if (createsOrDeletes()) {
       checkOneAtATime(table, deleted);
     }

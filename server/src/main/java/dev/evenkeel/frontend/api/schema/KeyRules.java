@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.schema.TableShapes.Definition;
 import dev.evenkeel.frontend.api.schema.TableShapes.KeyElement;
+import dev.evenkeel.frontend.api.wire.HashOrder;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import java.util.HashSet;
@@ -40,6 +41,23 @@ public final class KeyRules {
         });
   }
 
+  /// Rejects a key schema that names an attribute twice.
+  public static void checkDistinct(List<Members> elements) {
+    if (firstDuplicate(elements.stream().map(each -> each.need(KeyElement.NAME)).toList())
+        .isPresent()) {
+      boolean isPair =
+          elements.size() == 2
+              && !elements
+                  .getFirst()
+                  .need(KeyElement.TYPE)
+                  .equals(elements.getLast().need(KeyElement.TYPE));
+      throw ApiException.validation(
+          isPair
+              ? "Both the Hash Key and the Range Key element in the KeySchema have the same name"
+              : "The KeySchema contains multiple key attributes with the same name");
+    }
+  }
+
   private KeyRules(List<KeySchema.KeyAttribute> definitions, List<String> defined) {
     this.definitions = definitions;
     this.defined = defined;
@@ -58,11 +76,15 @@ public final class KeyRules {
   /// Validates and returns a table's key schema.
   public KeySchema tableKeys(List<Members> elements) {
     checkLength(elements, "KeySchema");
+    checkEnoughDefinitions(elements);
+    return keys(elements);
+  }
+
+  void checkEnoughDefinitions(List<Members> elements) {
     if (defined.size() < elements.size()) {
       throw ApiException.validation(
           "Invalid KeySchema: Some index key attribute have no definition");
     }
-    return keys(elements);
   }
 
   /// Returns the first duplicate name, if any.
@@ -72,25 +94,22 @@ public final class KeyRules {
   }
 
   /// Checks that every key attribute is defined.
-  ///
-  /// @return the attribute names
-  SequencedSet<String> checkDefined(List<Members> elements) {
+  void checkDefined(List<Members> elements) {
     SequencedSet<String> names = new LinkedHashSet<>();
     elements.forEach(element -> names.add(element.need(KeyElement.NAME)));
     if (!defined.containsAll(names)) {
       throw ApiException.validation(
           INVALID
               + "Some index key attributes are not defined in AttributeDefinitions. Keys: "
-              + names
+              + HashOrder.of(names)
               + ", AttributeDefinitions: "
-              + defined);
+              + HashOrder.of(defined));
     }
-    return names;
   }
 
   /// Validates and returns a key schema of one or two attributes.
   KeySchema keys(List<Members> elements) {
-    SequencedSet<String> names = checkDefined(elements);
+    checkDefined(elements);
     if (!elements.getFirst().need(KeyElement.TYPE).equals("HASH")) {
       throw ApiException.validation(
           "Invalid KeySchema: The first KeySchemaElement is not a HASH key type");
@@ -98,10 +117,7 @@ public final class KeyRules {
     if (elements.size() == 1) {
       return new KeySchema(definition(elements.getFirst()), null);
     }
-    if (names.size() == 1) {
-      throw ApiException.validation(
-          "Both the Hash Key and the Range Key element in the KeySchema have the same name");
-    }
+    checkDistinct(elements);
     if (!elements.getLast().need(KeyElement.TYPE).equals("RANGE")) {
       throw ApiException.validation(
           "Invalid KeySchema: The second KeySchemaElement is not a RANGE key type");
@@ -141,8 +157,8 @@ public final class KeyRules {
                 + " defined in AttributeDefinitions"
             : INVALID
                 + "Some AttributeDefinitions are not used. AttributeDefinitions: "
-                + defined
+                + HashOrder.of(defined)
                 + ", keys used: "
-                + used);
+                + HashOrder.of(used));
   }
 }

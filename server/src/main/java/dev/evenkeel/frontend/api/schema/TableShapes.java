@@ -18,7 +18,7 @@ public final class TableShapes {
   public static final Shape<String> TABLE_CLASS =
       Shape.enumeration("STANDARD", "STANDARD_INFREQUENT_ACCESS");
   public static final Shape<String> REPLICATION_MODE =
-      Shape.enumeration("ENABLED", "DISABLED", "ENABLED_WITH_OVERRIDES");
+      Shape.enumeration("ENABLED", "ENABLED_WITH_OVERRIDES", "DISABLED");
   public static final Shape<String> RESOURCE_ARN = Shape.string(1, 1283);
 
   private TableShapes() {}

@@ -64,7 +64,7 @@ public record VectorIndexRules(KeyRules keys, KeySchema table) {
       dimensions = input.required("Dimensions", Shape.number(1));
       function =
           input.required(
-              "DistanceFunction", Shape.enumeration("COSINE", "DOT_PRODUCT", "EUCLIDEAN"));
+              "DistanceFunction", Shape.enumeration("DOT_PRODUCT", "COSINE", "EUCLIDEAN"));
       structure = input.build();
     }
   }
@@ -114,10 +114,17 @@ public record VectorIndexRules(KeyRules keys, KeySchema table) {
           throw ApiException.validation(INVALID + "Duplicate attribute in SearchSchema: " + name);
         });
     long hashes = elements.stream().filter(VectorIndexRules::isHash).count();
-    if (hashes > 1 || elements.size() - hashes > Limits.INLINE_FILTERS_MAX) {
+    if (hashes > 1) {
       throw ApiException.validation(
           INVALID
-              + "A SearchSchema can have at most one HASH and "
+              + "Value '"
+              + hashes
+              + "' at 'SearchSchema' failed to satisfy constraint: Member must have HASH count less than or equal to 1");
+    }
+    if (elements.size() - hashes > Limits.INLINE_FILTERS_MAX) {
+      throw ApiException.validation(
+          INVALID
+              + "A SearchSchema can have at most "
               + Limits.INLINE_FILTERS_MAX
               + " INLINE_FILTER elements");
     }

@@ -12,8 +12,10 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.item.AdmittedRouter;
+import dev.evenkeel.frontend.api.item.BatchKeys;
 import dev.evenkeel.frontend.api.item.ConsumedCapacity;
 import dev.evenkeel.frontend.api.item.GetItem;
+import dev.evenkeel.frontend.api.item.ItemKeys;
 import dev.evenkeel.frontend.api.item.ItemService;
 import dev.evenkeel.frontend.api.item.ItemShapes;
 import dev.evenkeel.frontend.api.item.ParallelReads;
@@ -128,6 +130,7 @@ final class BatchExecuteStatement implements Operation {
     }
     // No statement starts until all are resolved, because the whole request may be repeated.
     List<Resolved> resolved = entries.stream().map(entry -> resolve(entry, reply)).toList();
+    rejectDuplicates(resolved);
     Batch batch = new Batch(service.router().forBatch(), reply.budget());
     List<Supplier<Result>> running = resolved.stream().map(batch::start).toList();
     return response(running.stream().map(Supplier::get).toList(), in.get(RETURN_CONSUMED_CAPACITY));
@@ -155,8 +158,20 @@ final class BatchExecuteStatement implements Operation {
     }
     if (reads && writes) {
       throw ApiException.validation(
-          "The entire batch must consist of either read statements or write statements, you cannot"
-              + " mix both in one batch.");
+          "Read and write requests together in the same batch is not supported.");
+    }
+  }
+
+  /// @throws ApiException a ValidationException if two statements name the same item
+  private static void rejectDuplicates(List<Resolved> statements) {
+    BatchKeys keys = new BatchKeys();
+    for (Resolved each : statements) {
+      if (each instanceof Resolved.Prepared(PreparedStatement.ItemRead read, _)) {
+        keys.add(read.table(), read.key());
+      } else if (each
+          instanceof Resolved.Prepared(PreparedStatement.Write(_, var write, _, _), _)) {
+        keys.add(write.table(), new ItemKeys.Key(write.partition(), write.sort()));
+      }
     }
   }
 

@@ -96,6 +96,8 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     List<BoundStatement> statements = new ArrayList<>();
     for (int i = 0; i < requests.size(); i++) {
       Members request = requests.get(i);
+      // The error of a parameter does not name its statement.
+      request.requireValid(PARAMETERS);
       statements.add(atPosition(i, () -> bind(request)));
     }
     long reads = statements.stream().filter(BoundStatement.Select.class::isInstance).count();
@@ -212,6 +214,10 @@ public final class ExecuteTransaction implements Operation.WithCaller {
               budget,
               TransactionCapacity.repeated(tables, actions, service.router()));
       case WriteResult.Canceled(var reasons) -> throw canceled(statements, reasons);
+      case WriteResult.InProgress _ ->
+          throw ApiException.of(
+              ApiException.Kind.TRANSACTION_IN_PROGRESS,
+              "Transaction from previous request is still in progress");
       default -> throw TransactionErrors.of(result);
     };
   }
@@ -232,7 +238,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
   private Supplier<ItemWrite> write(BoundStatement statement) {
     Supplier<ItemWrite> write = preparation.write(statement);
     if (!StatementPreparation.returned(statement).equals(WriteResponse.Attributes.NONE)) {
-      throw ApiException.validation("RETURNING is not supported in a transaction");
+      throw ApiException.validation("RETURNING clause is not supported in ExecuteTransaction.");
     }
     return write;
   }

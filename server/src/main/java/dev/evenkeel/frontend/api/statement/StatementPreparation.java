@@ -71,7 +71,10 @@ final class StatementPreparation {
     KeySchema keys = table.keys();
     return switch (statement) {
       case BoundStatement.Insert insert ->
-          () -> ItemWrites.put(entry, insert.item(), insert.condition(keys));
+          () -> {
+            insert.checkKey(keys);
+            return ItemWrites.put(entry, insert.item(), insert.condition(keys));
+          };
       case BoundStatement.Modify modify ->
           keyed(
               modify.on(keys),
@@ -91,11 +94,8 @@ final class StatementPreparation {
       KeySchema keys,
       BiFunction<BinaryItem, @Nullable Condition, ItemWrite> write) {
     return () -> {
-      try {
-        return write.apply(keyed.key(), keyed.condition());
-      } catch (ApiException error) {
-        throw keyed.typeErrorOr(keys, error);
-      }
+      keyed.checkTypes(keys);
+      return write.apply(keyed.key(), keyed.condition());
     };
   }
 
@@ -105,9 +105,9 @@ final class StatementPreparation {
   }
 
   Table tableEntry(String tableName) {
-    if (!tableName.startsWith("arn:") && !Shape.isTableName(tableName)) {
+    if (!Shape.isTableName(tableName)) {
       throw ApiException.validation(
-          "A table name must have 3 to 255 letters, digits, '-', '_' or '.': " + tableName);
+          "Table name should be within the length [3, 255] and only contain 'a-z', 'A-Z', '0-9', '-', '_', '.'.");
     }
     return service.tableEntry(tableName);
   }
@@ -161,11 +161,12 @@ final class StatementPreparation {
     return new PreparedStatement.Search(select.table(), table, range, plan, select.columns());
   }
 
-  /// With OR or without a key, an attribute that the index does not project is simply missing.
+  /// Without a key, an attribute that the index does not project is simply missing.
+  /// [StatementSearch] checks each branch of an OR when it reaches that branch.
   private static void requireProjected(
       BoundStatement.Select select, ReadPlan plan, SearchRange range) {
     if (plan instanceof ReadPlan.Ranges && select.index() != null && !select.hasBranches()) {
-      range.requireFilterProjected(select.index(), select.filtered());
+      range.requireFilterProjected(select.filtered());
     }
   }
 

@@ -11,6 +11,7 @@ import dev.evenkeel.data.expression.Ordering;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.partiql.ReadPlan;
+import dev.evenkeel.data.partiql.StatementErrors;
 import dev.evenkeel.frontend.api.item.AdmittedRouter;
 import dev.evenkeel.frontend.api.item.ConditionParameters;
 import dev.evenkeel.frontend.api.item.ConsumedCapacity;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,12 @@ record StatementSearch(
 
   /// One range of the plan.
   private record Part(
-      @Nullable AttributeValue partition, StoredKeys.Range range, @Nullable Condition filter) {}
+      @Nullable AttributeValue partition, StoredKeys.Range range, @Nullable Condition filter) {
+    /// Returns the attributes that the filter of a read by key needs. A scan needs none.
+    Set<String> filtered() {
+      return partition == null || filter == null ? Set.of() : filter.attributes();
+    }
+  }
 
   /// The result of one request.
   ///
@@ -76,28 +83,35 @@ record StatementSearch(
     }
     for (int i = first; i < parts.size(); i++) {
       boolean enough = left <= 0 || bytesLeft <= 0 || i - first >= RANGES_MAX;
-      if (enough || (i > first && abandoned.getAsBoolean())) {
+      Part part = parts.get(i);
+      if (enough || (i > first && (abandoned.getAsBoolean() || !isProjected(part)))) {
         return new Found(items, consumed, new StatementToken(i, null));
       }
-      Part part = parts.get(i);
+
+      if (!isProjected(part)) {
+        search.range().requireFilterProjected(part.filtered());
+      }
       @Nullable BinaryItem last = i > first ? null : startKey;
       StoredKeys.Range range =
           last == null
               ? part.range
               : search.range().after(last, part.range, part.range, descending);
       PageRead read = new PageRead(range, descending, left, bytesLeft, part.filter, fetch);
-      @Nullable Page page = page(part, read, i > first);
+      @Nullable Page page = page(part, read, last, i > first);
       if (page == null) {
         return new Found(items, consumed, new StatementToken(i, null));
       }
       page.items().forEach(item -> items.add(search.columns().apply(item)));
-      consumed.add(
-          search
-              .range()
-              .consumed(
-                  search.tableName(),
-                  router.billedSize(search.tableName()).of(page, search.range()),
-                  consistent));
+      // AWS charges nothing for finding that the previous page has exhausted a range.
+      if (last == null || page.evaluated() > 0 || i == parts.size() - 1) {
+        consumed.add(
+            search
+                .range()
+                .consumed(
+                    search.tableName(),
+                    router.billedSize(search.tableName()).of(page, search.range()),
+                    consistent));
+      }
       if (page.last() != null) {
         BinaryItem key = search.range().keyOf(page.last());
         boolean isComplete =
@@ -113,10 +127,13 @@ record StatementSearch(
   /// @param mayEnd whether earlier ranges were already read and charged, in which case throttling
   ///   only ends the page
   /// @return null if throttling ended the page
-  private @Nullable Page page(Part part, PageRead read, boolean mayEnd) {
+  private @Nullable Page page(
+      Part part, PageRead read, @Nullable BinaryItem startKey, boolean mayEnd) {
     @Nullable AttributeValue key = search.range() instanceof QueryRange ? part.partition : null;
     try {
-      return router.admit(search.table(), search.range(), key, consistent).read(read, abandoned);
+      return router
+          .admit(search.table(), search.range(), key, consistent)
+          .read(read, startKey, abandoned);
     } catch (ApiException error) {
       if (mayEnd && error.isThrottle()) {
         return null;
@@ -125,11 +142,18 @@ record StatementSearch(
     }
   }
 
+  private boolean isProjected(Part part) {
+    return search.range().indexName() == null
+        || part.filtered().stream().allMatch(search.range()::projects);
+  }
+
   private List<Part> parts() {
     return switch (search.plan()) {
       case ReadPlan.Whole(@Nullable Condition filter) ->
           List.of(new Part(null, search.range().segment(0, 1), scalars(filter)));
-      case ReadPlan.Ranges ranges -> parts(ranges);
+      // AWS returns the items of the branches that the index can filter, and then rejects the rest.
+      case ReadPlan.Ranges ranges ->
+          parts(ranges).stream().sorted(Comparator.comparing(part -> !isProjected(part))).toList();
       case ReadPlan.Item _ -> throw new IllegalStateException("a single-item read has no pages");
     };
   }
@@ -141,8 +165,7 @@ record StatementSearch(
       return parts;
     }
     if (plan.merged() == null) {
-      throw ApiException.validation(
-          "Overlapping conditions with range keys are not supported in where clause");
+      throw StatementErrors.overlapping();
     }
     return sorted(plan, plan.merged());
   }

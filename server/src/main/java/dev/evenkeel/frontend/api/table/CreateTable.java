@@ -155,8 +155,8 @@ final class CreateTable implements Operation.Blocking {
   /// Validates a request, and returns its table without adding it.
   Table newTable(Members request, int partitionsMin) {
     rejectUnsupportedFeatures(request);
-    TableSpec spec = parse(request);
     SortedMap<String, String> tags = TagRules.tags(request.get(TAGS, List.of()));
+    TableSpec spec = parse(request);
     long nowMillis = environment.clock().wallMillis();
     @Nullable String policy = request.get(POLICY);
     @Nullable ResourcePolicy written =
@@ -191,6 +191,7 @@ final class CreateTable implements Operation.Blocking {
   }
 
   private static void rejectUnsupportedFeatures(Members request) {
+
     UnsupportedParameters.reject(request, GLOBAL_SOURCE);
     UnsupportedParameters.reject(request, GLOBAL_MODE);
   }
@@ -198,7 +199,7 @@ final class CreateTable implements Operation.Blocking {
   private TableSpec parse(Members request) {
     checkKeysGiven(request);
     String name = arns.tableName(request.need(TABLE_NAME));
-    StreamRules stream = StreamRules.ofCreation(request, STREAM);
+
     CapacityRules capacityRules =
         new CapacityRules(
             CapacityRules.TABLE,
@@ -208,6 +209,11 @@ final class CreateTable implements Operation.Blocking {
             request.get(WARM));
     TableCapacity capacity = capacityRules.created();
     capacityRules.checkQuota(arns.region());
+    StreamRules stream = StreamRules.ofCreation(request, STREAM);
+    if (request.need(KEY_SCHEMA).size() == 2 && request.need(DEFINITIONS).size() == 2) {
+      // This error precedes the one for an attribute that is defined twice.
+      KeyRules.checkDistinct(request.need(KEY_SCHEMA));
+    }
     KeyRules rules = new KeyRules(request.need(DEFINITIONS));
     KeySchema keys = rules.tableKeys(request.need(KEY_SCHEMA));
     List<LocalIndex> indexes =

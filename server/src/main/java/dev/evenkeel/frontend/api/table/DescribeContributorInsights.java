@@ -46,7 +46,8 @@ final class DescribeContributorInsights implements Operation.Blocking {
       return Response.ok(out.string("ContributorInsightsStatus", target.status()));
     }
     return Response.ok(
-        out.string("ContributorInsightsStatus", target.status())
+        out.strings("ContributorInsightsRuleList", target.rules(insights))
+            .string("ContributorInsightsStatus", target.status())
             .seconds("LastUpdateDateTime", insights.changedMillis())
             .string("ContributorInsightsMode", InsightsTarget.mode(insights)));
   }

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.TableSettings.Insights;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The table or global index that a Contributor Insights request refers to.
@@ -62,6 +63,27 @@ record InsightsTarget(Table table, @Nullable TableIndex index) {
   JsonOut write(JsonOut out) {
     return out.string("TableName", table.name())
         .string("IndexName", index == null ? null : index.name());
+  }
+
+  /// Returns the names of the CloudWatch rules that AWS creates: one for the accessed (`C`) and one
+  /// for the throttled (`T`) values of the partition key (`PK`), and likewise with a sort key
+  /// (`SK`).
+  List<String> rules(Insights insights) {
+    boolean hasSort =
+        index == null
+            ? table.schema().keys().hasSort()
+            : !index.definition().keys().sort().isEmpty();
+    return Stream.of("PKC", "SKC", "PKT", "SKT")
+        .filter(rule ->
+            (hasSort || rule.startsWith("PK")) && (!insights.throttledOnly() || rule.endsWith("T")))
+        .map(rule ->
+            "DynamoDBContributorInsights-"
+                + rule
+                + "-"
+                + sortKey().replace('/', '-')
+                + "-"
+                + insights.changedMillis())
+        .toList();
   }
 
   static String mode(Insights insights) {

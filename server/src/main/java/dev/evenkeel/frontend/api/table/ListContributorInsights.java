@@ -38,7 +38,8 @@ final class ListContributorInsights implements Operation.Blocking {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.listing(request.get(TABLE), "");
+    // As on AWS, a grant on the named table alone is not enough.
+    needs.listing(null, "");
   }
 
   @Override

@@ -23,7 +23,7 @@ final class ListTables implements Operation.Blocking {
           Shape.name(Limits.TABLE_NAME_CHARS_MIN, Limits.TABLE_NAME_CHARS_MAX));
   private static final Member<Integer> LIMIT =
       INPUT.optional("Limit", Shape.integer(1, Limits.LIST_TABLES_MAX));
-  private static final Structure SHAPE = INPUT.build();
+  private static final Structure SHAPE = INPUT.buildValidatingFirst(LIMIT);
 
   private final Catalogue catalogue;
 

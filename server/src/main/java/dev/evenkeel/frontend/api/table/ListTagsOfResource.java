@@ -41,7 +41,7 @@ final class ListTagsOfResource implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     Arns.TableOrStream target = store.parse(request.need(ARN));
-    TagRules.checkExists(store.tables(), target, request.need(ARN));
+    TagRules.checkExists(store, target, request.need(ARN));
     SortedMap<String, String> tags = store.get(target).tags();
     @Nullable String token = request.get(TOKEN);
     // Appending NUL gives the smallest string greater than the token.

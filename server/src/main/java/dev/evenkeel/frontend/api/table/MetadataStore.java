@@ -3,10 +3,8 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.ResourceMetadata;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.frontend.api.Arns.TableOrStream;
 import dev.evenkeel.platform.environment.Clock;
-import dev.evenkeel.service.stream.TableStream;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -22,22 +20,41 @@ record MetadataStore(TableResolver tables, Clock clock) {
 
   /// @throws ApiException a ResourceNotFoundException if the table or stream does not exist
   ResourceMetadata get(TableOrStream target) {
-    return get(tables.named(target.table()), target.stream());
+    @Nullable String label = target.stream();
+    if (label != null && tables.find(target.table()) == null) {
+      throw noStream(target.table(), label);
+    }
+    return get(tables.named(target.table()), label);
+  }
+
+  /// Whether the table or stream exists, and is not being deleted.
+  boolean exists(TableOrStream target) {
+    @Nullable Table table = tables.find(target.table());
+    @Nullable String label = target.stream();
+    return table != null
+        && table.status() != Table.Status.DELETING
+        && (label == null || hasStream(table, label));
+  }
+
+  private boolean hasStream(Table table, String label) {
+    return table.derivedState().streams().all(clock.wallMillis()).stream()
+        .anyMatch(each -> each.label().equals(label));
+  }
+
+  private static ApiException noStream(String table, String label) {
+    return ApiException.of(
+        ApiException.Kind.RESOURCE_NOT_FOUND,
+        "Requested resource not found: Stream: " + label + " not found for Table: " + table);
   }
 
   private ResourceMetadata get(Table table, @Nullable String label) {
     if (label == null) {
       return new ResourceMetadata(table.tags(), table.policy());
     }
-    TableStreams streams = table.derivedState().streams();
-    if (streams.all(clock.wallMillis()).stream().noneMatch(each -> each.label().equals(label))) {
-      throw ApiException.of(
-          ApiException.Kind.RESOURCE_NOT_FOUND,
-          "Requested resource not found: Stream: "
-              + TableStream.arn(table.arn(), label)
-              + " not found");
+    if (!hasStream(table, label)) {
+      throw noStream(table.name(), label);
     }
-    return streams.metadata(label);
+    return table.derivedState().streams().metadata(label);
   }
 
   /// Applies a change and returns the result.

@@ -87,14 +87,7 @@ public record PolicyRules(Authorizer authorizer) {
       return;
     }
     String name = target.stream() == null ? "table " + target.table() : "stream " + target.stream();
-    if (policy != null && expected.equals(NO_POLICY)) {
-      throw notFound(
-          "Requested policy update expecting none to be present for "
-              + name
-              + ", but a policy exists with revision id "
-              + revisionId(policy)
-              + ".");
-    }
+
     throw notFound(
         "Requested update for policy with revision id "
             + expected

@@ -50,8 +50,10 @@ public final class TableJson {
   ///   throughput, with an empty name for the table; otherwise null
   /// @param removedKey the key that the request has just turned off, as in [TableSettings#kmsKey],
   ///   or null
-  private record Occasion(@Nullable Set<String> warmed, @Nullable String removedKey) {
-    static final Occasion ANY = new Occasion(null, null);
+  /// @param isUpdate whether this is the response to UpdateTable
+  private record Occasion(
+      @Nullable Set<String> warmed, @Nullable String removedKey, boolean isUpdate) {
+    static final Occasion ANY = new Occasion(null, null, false);
 
     /// Returns null if the response omits the warm throughput.
     @Nullable String warmStatus(String index, String usual) {
@@ -65,7 +67,7 @@ public final class TableJson {
   ///   the table
   Response created(Table table, Set<String> warmed) {
     JsonOut out = JsonOut.start();
-    write("TableDescription", table, new Occasion(warmed, null), out);
+    write("TableDescription", table, new Occasion(warmed, null, false), out);
     return Response.ok(out);
   }
 
@@ -73,7 +75,11 @@ public final class TableJson {
   Response updated(TableSettings before, Table table) {
     JsonOut out = JsonOut.start();
     boolean removesKey = before.keyed() && !table.settings().keyed();
-    write("TableDescription", table, new Occasion(null, removesKey ? before.kmsKey() : null), out);
+    write(
+        "TableDescription",
+        table,
+        new Occasion(null, removesKey ? before.kmsKey() : null, true),
+        out);
     return Response.ok(out);
   }
 
@@ -81,7 +87,7 @@ public final class TableJson {
   Response deleted(Table table) {
     JsonOut out = JsonOut.start().object("TableDescription");
     out.string("TableName", table.name()).string("TableStatus", table.status().name());
-    billing(table.settings(), true, out);
+    billing(table.settings().capacity(), table.settings().history(), true, out);
     identity(table, out);
     out.bool("DeletionProtectionEnabled", table.settings().deletionProtected());
     return Response.ok(out.end());
@@ -110,9 +116,9 @@ public final class TableJson {
       out.end();
     }
     if (occasion.removedKey != null) {
-      encryption("UPDATING", occasion.removedKey, out);
+      encryption("UPDATING", occasion.removedKey, arns, out);
     } else if (table.settings().keyed()) {
-      encryption("ENABLED", table.settings().kmsKey(), out);
+      encryption("ENABLED", table.settings().kmsKey(), arns, out);
     }
     RestoreState restoration = table.restoreState();
     if (restoration != null && !restoration.isImport()) {
@@ -129,7 +135,8 @@ public final class TableJson {
     out.end();
   }
 
-  private void encryption(String status, String key, JsonOut out) {
+  /// @param key as in [TableSettings#kmsKey]
+  public static void encryption(String status, String key, Arns arns, JsonOut out) {
     out.object("SSEDescription")
         .string("Status", status)
         .string("SSEType", "KMS")
@@ -157,22 +164,47 @@ public final class TableJson {
 
   private void capacity(Table table, Occasion occasion, JsonOut out) {
     TableCapacity capacity = table.settings().capacity();
-    billing(table.settings(), occasion.warmed == null, out);
+    @Nullable TableCapacity pending = occasion.isUpdate ? table.settings().pending() : null;
+    if (pending == null) {
+      billing(capacity, table.settings().history(), occasion.warmed == null, out);
+    } else {
+      // AWS reports a switch to on-demand at once, but new units only when they take effect.
+      billing(
+          pending.onDemand() ? pending : capacity, announced(table.settings(), pending), true, out);
+    }
     maximum(capacity.maximum(), out);
     warm(capacity, occasion.warmStatus("", warmStatus(table).name()), out);
   }
 
-  private void billing(TableSettings settings, boolean showsLastSwitch, JsonOut out) {
-    TableCapacity capacity = settings.capacity();
+  /// Returns the history with the times of a change that has only begun. A switch to on-demand
+  /// counts as a decrease.
+  private TableSettings.History announced(TableSettings settings, TableCapacity pending) {
+    TableCapacity old = settings.capacity();
+    long now = clock.wallMillis();
+    boolean increases =
+        pending.readUnits() > old.readUnits() || pending.writeUnits() > old.writeUnits();
+    boolean decreases =
+        pending.readUnits() < old.readUnits() || pending.writeUnits() < old.writeUnits();
     TableSettings.History history = settings.history();
+    return new TableSettings.History(
+        increases ? now : history.lastIncreaseMillis(),
+        decreases ? now : history.lastDecreaseMillis(),
+        history.decreasesOn(now),
+        history.lastOnDemandMillis());
+  }
+
+  private void billing(
+      TableCapacity capacity, TableSettings.History history, boolean showsLastSwitch, JsonOut out) {
     provisioned(capacity, history, out);
     if (capacity.onDemand() || history.lastOnDemandMillis() != 0) {
-      out.object("BillingModeSummary").string("BillingMode", capacity.mode().name());
-      optionalSeconds(
-          "LastUpdateToPayPerRequestDateTime",
-          showsLastSwitch ? history.lastOnDemandMillis() : 0,
-          out);
-      out.end();
+      for (String name : List.of("BillingMode", "TableThroughputMode")) {
+        out.object(name + "Summary").string(name, capacity.mode().name());
+        optionalSeconds(
+            "LastUpdateToPayPerRequestDateTime",
+            showsLastSwitch ? history.lastOnDemandMillis() : 0,
+            out);
+        out.end();
+      }
     }
   }
 
@@ -200,8 +232,13 @@ public final class TableJson {
 
   private static Table.Status warmStatus(Table table) {
     TableCapacity pending = table.settings().pending();
+    TableCapacity capacity = table.settings().capacity();
+    // Warm throughput that only follows a change of the units or the mode stays ACTIVE.
     boolean changing =
-        pending != null && !pending.warm().equals(table.settings().capacity().warm());
+        pending != null
+            && !pending.warm().equals(capacity.warm())
+            && pending.readUnits() == capacity.readUnits()
+            && pending.writeUnits() == capacity.writeUnits();
     return table.status() == Table.Status.UPDATING && !changing
         ? Table.Status.ACTIVE
         : table.status();
@@ -298,7 +335,9 @@ public final class TableJson {
   }
 
   private void size(Table table, TableIndex index, JsonOut out) {
-    TableStatistics.Size size = statistics.entries(index);
+    // The response to UpdateTable shows the state before the backfill, which may have ended by now.
+    TableStatistics.Size size =
+        index.isAllocating() ? new TableStatistics.Size(0, 0) : statistics.entries(index);
     out.number("IndexSizeBytes", size.bytes()).number("ItemCount", size.items());
     out.string("IndexArn", table.indexArn(index.name()));
   }

@@ -40,6 +40,9 @@ public final class TableStates {
             .anyMatch(index -> index.status() != TableIndex.Status.ACTIVE)) {
       throw inUse("Cannot delete table while indexes are being created, updated, or deleted.");
     }
+    if (table.status() == Table.Status.UPDATING && table.settings().pending() != null) {
+      throw inUse("Table: " + table.name() + " is in the process of being updated.");
+    }
     checkChangeable(table);
   }
 

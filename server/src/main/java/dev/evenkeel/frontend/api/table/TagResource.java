@@ -9,6 +9,7 @@ import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,10 +42,10 @@ final class TagResource implements Operation.Blocking {
   public Response run(Members request) {
     Arns.TableOrStream target = store.parse(request.need(ARN));
     if (request.need(TAGS).isEmpty()) {
-      throw ApiException.validation("Atleast one Tag needs to be provided as Input.");
+      throw ApiException.validation(ValidationMessages.NO_TAGS);
     }
     SortedMap<String, String> added = TagRules.tags(request.need(TAGS));
-    TagRules.checkExists(store.tables(), target, request.need(ARN));
+    TagRules.checkExists(store, target, request.need(ARN));
     store.change(
         target,
         (_, before) -> {

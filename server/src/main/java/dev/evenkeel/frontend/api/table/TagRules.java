@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
-import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.schema.TableShapes.Tag;
@@ -78,13 +77,11 @@ final class TagRules {
     }
   }
 
-  /// Checks the table of a tag request's ARN.
+  /// Checks the resource of a tag request.
   ///
-  /// @throws ApiException a ResourceNotFoundException if the table does not exist or is being
-  ///   deleted
-  static void checkExists(TableResolver tables, Arns.TableOrStream target, String arn) {
-    @Nullable Table table = tables.find(target.table());
-    if (table == null || table.status() == Table.Status.DELETING) {
+  /// @throws ApiException a ResourceNotFoundException if it does not exist or is being deleted
+  static void checkExists(MetadataStore store, Arns.TableOrStream target, String arn) {
+    if (!store.exists(target)) {
       throw ApiException.of(
           ApiException.Kind.RESOURCE_NOT_FOUND,
           "Requested resource not found: ResourceArn: " + arn + " not found");

@@ -10,6 +10,7 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import dev.evenkeel.frontend.policy.ConditionKey;
 import java.util.List;
 import java.util.NavigableMap;
@@ -50,11 +51,11 @@ final class UntagResource implements Operation.Blocking {
     Arns.TableOrStream target = store.parse(request.need(ARN));
     List<String> keys = request.need(KEYS);
     if (keys.isEmpty()) {
-      throw ApiException.validation("Atleast one Tag Key needs to be provided as Input.");
+      throw ApiException.validation(ValidationMessages.NO_TAG_KEYS);
     }
     TagRules.checkCount(keys.size());
     keys.forEach(TagRules::key);
-    TagRules.checkExists(store.tables(), target, request.need(ARN));
+    TagRules.checkExists(store, target, request.need(ARN));
     store.change(
         target,
         (_, before) -> {

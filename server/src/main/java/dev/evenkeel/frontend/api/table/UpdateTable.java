@@ -73,6 +73,11 @@ final class UpdateTable implements Operation.Blocking {
       INPUT.optional("VectorIndexUpdates", VectorIndexUpdate.LIST);
   private static final Member<Boolean> DISASSOCIATION_PROTECTION =
       INPUT.optional("DisassociationProtectionEnabled", Shape.bool());
+
+  /// Another name for `BillingMode`, which no SDK has.
+  private static final Member<String> THROUGHPUT_MODE =
+      INPUT.optional("TableThroughputMode", TableShapes.BILLING_MODE);
+
   private static final Structure SHAPE = INPUT.build();
 
   private final Clock clock;
@@ -117,11 +122,13 @@ final class UpdateTable implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
+    // AWS checks an ARN before the rest of the request.
+    var _ = tables.arns().tableName(request.need(TABLE_NAME));
     rejectUnsupportedFeatures(request);
     CapacityRules capacity =
         new CapacityRules(
             CapacityRules.TABLE,
-            request.get(BILLING_MODE),
+            request.get(request.has(BILLING_MODE) ? BILLING_MODE : THROUGHPUT_MODE),
             request.get(PROVISIONED),
             request.get(ON_DEMAND),
             request.get(WARM));
@@ -273,8 +280,8 @@ final class UpdateTable implements Operation.Blocking {
     UnsupportedParameters.reject(request, WITNESS_UPDATES);
     if ("ENABLED_WITH_OVERRIDES".equals(request.get(GLOBAL_MODE))) {
       throw ApiException.validation(
-          "Value 'ENABLED_WITH_OVERRIDES' at 'GlobalTableSettingsReplicationMode' failed to satisfy"
-              + " constraint: Only ENABLED and DISABLED settings replication are supported.");
+          "Value 'ENABLED_WITH_OVERRIDES'  at 'GlobalTableSettingsReplicationMode' failed to satisfy"
+              + " constraint: Only ENABLED and DISABLED settings replication are supported for a Regional Table.");
     }
     UnsupportedParameters.reject(request, GLOBAL_MODE);
   }
@@ -302,7 +309,8 @@ final class UpdateTable implements Operation.Blocking {
       throw ApiException.validation(
           "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled,"
               + " GlobalSecondaryIndexUpdates, SSESpecification, ReplicaUpdates,"
-              + " MultiAccountReplicaReady, ReplicaTransitRoleArn, MultiRegionConsistency,"
+              + " MultiAccountReplicaReady, ReplicaTransitRoleArn,"
+              + (request.has(CONSISTENCY) ? "" : " MultiRegionConsistency,")
               + " DeletionProtectionEnabled, OnDemandThroughput, WarmThroughput or TableClass is"
               + " required");
     }

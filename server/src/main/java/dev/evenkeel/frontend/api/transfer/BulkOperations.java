@@ -14,12 +14,15 @@ record BulkOperations(TransferRequests requests) {
   static final String ALL = "bulk-operation/*";
 
   private static final Pattern ARN =
-      Pattern.compile("arn:[^:]+:dynamodb:[^:]+:[0-9]{12}:bulk-operation/([0-9a-zA-Z-]{1,64})");
+      Pattern.compile("arn:[^:]+:dynamodb:[^:]+:[0-9]{12}:bulk-operation/(.{1,255})");
 
   Transfer find(String arn) {
     Matcher matcher = ARN.matcher(arn);
     if (!matcher.matches()) {
-      throw ApiException.validation("Invalid Bulk Operation ARN");
+      throw ApiException.validation("Invalid Bulk operation ARN");
+    }
+    if (!matcher.group(1).matches(TransferRequests.ID)) {
+      throw ApiException.validation("Invalid Request: Bulk operation ARN is invalid.");
     }
     @Nullable Transfer transfer = requests.transfers().find(matcher.group(1));
     if (transfer == null || !transfer.arn().equals(arn)) {
@@ -31,7 +34,7 @@ record BulkOperations(TransferRequests requests) {
   static ApiException notFound(String arn) {
     return ApiException.of(
         ApiException.Kind.RESOURCE_NOT_FOUND,
-        "Requested resource not found: Bulk operation: " + arn + " not found");
+        "Bulk operation with arn: " + arn + " does not exist");
   }
 
   static String status(TransferState state) {

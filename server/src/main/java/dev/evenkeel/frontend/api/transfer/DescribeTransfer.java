@@ -77,7 +77,9 @@ final class DescribeTransfer implements Operation.Blocking {
               : ApiException.Kind.IMPORT_NOT_FOUND,
           kind
               + " not found: "
-              + (kind.equals("Export") ? given : "Import with arn: " + given + " doesn't exist"));
+              + (kind.equals("Export")
+                  ? "Export not found: " + given
+                  : "Import with arn: " + given + " doesn't exist"));
     }
     return transfer;
   }

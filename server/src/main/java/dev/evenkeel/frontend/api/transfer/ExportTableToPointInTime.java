@@ -19,6 +19,7 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import dev.evenkeel.service.transfer.ExportFilter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,6 +71,9 @@ final class ExportTableToPointInTime implements Operation.Blocking {
       INPUT.optional("FilterSpecification", SELECTION.build());
   private static final Structure SHAPE = INPUT.build();
 
+  private static final String INVALID_TIME = "Export Time is invalid";
+  private static final int PREFIX_CHARS_MIN = 3;
+  private static final int NAME_CHARS_MAX = 255;
   private static final Duration PERIOD_MAX = Duration.ofHours(24);
 
   private final TableResolver tables;
@@ -96,6 +100,7 @@ final class ExportTableToPointInTime implements Operation.Blocking {
       throw ApiException.validation(
           "One or more parameter values were invalid: tableArn is not a valid ARN");
     }
+    checkMembers(request);
     checkType(request);
     TransferRequests.rejectKms(request.get(ENCRYPTION), request.get(KMS_KEY));
     String echo = echo(request);
@@ -106,6 +111,31 @@ final class ExportTableToPointInTime implements Operation.Blocking {
             echo + JsonTree.write(request.toTree()),
             ticket -> start(request, echo, ticket));
     return Response.ok(TransferJson.describe(export));
+  }
+
+  /// AWS makes these checks before it looks up the table.
+  private static void checkMembers(Members request) {
+    TransferRequests.checkToken(request.get(TOKEN));
+    TransferRequests.checkBucketName(request.need(BUCKET), BUCKET.name());
+    @Nullable String prefix = request.get(PREFIX);
+    if (prefix != null && prefix.length() < PREFIX_CHARS_MIN) {
+      throw invalidRequest(
+          ValidationMessages.ofConstraint(
+                  prefix,
+                  PREFIX.name(),
+                  "Member must have length greater than or equal to " + PREFIX_CHARS_MIN)
+              .getMessage());
+    }
+    @Nullable Members filter = request.get(FILTER);
+    if (filter != null
+        && filter.get(NAMES, new TreeMap<>()).values().stream()
+            .anyMatch(name -> name.length() > NAME_CHARS_MAX)) {
+      throw invalidRequest("The expression attribute map contains a key that is too long");
+    }
+  }
+
+  private static ApiException invalidRequest(@Nullable String problem) {
+    return ApiException.validation("Invalid Request: " + problem);
   }
 
   private static void checkType(Members request) {
@@ -126,6 +156,10 @@ final class ExportTableToPointInTime implements Operation.Blocking {
     @Nullable Table table = tables.find(request.need(TABLE));
     if (table == null || table.status() == Table.Status.DELETING) {
       throw notFound(request);
+    }
+    // A time in whole seconds may precede the creation of the table by less than a second.
+    if (request.get(TIME, Long.MAX_VALUE) < table.identity().createdMillis() - 1_000) {
+      throw ApiException.of(ApiException.Kind.INVALID_EXPORT_TIME, INVALID_TIME);
     }
     TableSettings.@Nullable Recovery recovery = table.settings().recovery();
     if (recovery == null || table.restoreState() != null) {
@@ -204,13 +238,20 @@ final class ExportTableToPointInTime implements Operation.Blocking {
       if (e.kind() != ApiException.Kind.INVALID_RESTORE_TIME) {
         throw e;
       }
-      // AWS gives no reason for a time outside the recovery period.
+      if (chosenMillis != null
+          && times.isTooEarly(chosenMillis)
+          && chosenMillis >= table.identity().createdMillis()) {
+        throw ApiException.of(
+            ApiException.Kind.INVALID_EXPORT_TIME,
+            "Point in Time Recovery is not available for specified export time");
+      }
+      // AWS gives no reason for any other time outside the recovery period.
       boolean isOutside =
           chosenMillis != null
-              && (chosenMillis < times.earliest() / 1_000 || chosenMillis > times.now() / 1_000);
+              && (times.isTooEarly(chosenMillis) || chosenMillis > times.now() / 1_000);
       throw ApiException.of(
           ApiException.Kind.INVALID_EXPORT_TIME,
-          "Export Time is invalid" + (isOutside ? "" : ". " + e.getMessage()));
+          INVALID_TIME + (isOutside ? "" : ". " + e.getMessage()));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.ServiceArn;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.text.JsonTree;
 import dev.evenkeel.frontend.api.Needs;
@@ -28,9 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class ImportTable implements Operation.Blocking {
   private static final Structure.Builder SOURCE_SHAPE = Structure.of("S3BucketSource");
 
-  static {
-    SOURCE_SHAPE.optional("S3BucketOwner", Shape.string());
-  }
+  private static final Member<String> OWNER =
+      SOURCE_SHAPE.optional("S3BucketOwner", Shape.string());
 
   private static final Member<String> BUCKET =
       SOURCE_SHAPE.required("S3Bucket", TransferRequests.BUCKET);
@@ -85,14 +85,23 @@ final class ImportTable implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
+    TransferRequests.checkToken(request.get(TOKEN));
     Transfer.Import spec = spec(request);
     Map<String, @Nullable Object> members = request.toTree();
     members.put(COMPRESSION.name(), spec.compression().name());
+    Map<String, @Nullable Object> source = request.need(SOURCE).toTree();
+    source.putIfAbsent(OWNER.name(), ServiceArn.ACCOUNT);
+    // A repeated request is compared as the client sent it.
+    String given = JsonTree.write(members);
+    members.put(SOURCE.name(), source);
     String echo = JsonTree.write(members);
     return Response.ok(
         TransferJson.describe(
             requests.startOnce(
-                "import", request.get(TOKEN), echo, ticket -> start(request, spec, echo, ticket))));
+                "import",
+                request.get(TOKEN),
+                given,
+                ticket -> start(request, spec, echo, ticket))));
   }
 
   private static Transfer.Import spec(Members request) {

@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.api.transfer;
 
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferStore;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -36,8 +35,8 @@ record ListBulkOperations(TransferStore transfers) implements Operation.Blocking
   @Override
   public Response run(Members request) {
     @Nullable String after = request.get(TOKEN);
-    if (after != null && !after.matches("[0-9]{14}-[0-9a-f]{8}")) {
-      throw ApiException.validation("Invalid NextToken");
+    if (after != null && !after.matches(TransferRequests.ID)) {
+      throw TransferRequests.invalidNextToken(after);
     }
     List<Transfer> rest =
         transfers.all().reversed().stream()

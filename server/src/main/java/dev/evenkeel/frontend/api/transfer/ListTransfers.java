@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferStore;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
@@ -70,8 +69,8 @@ final class ListTransfers implements Operation.Blocking {
     // A table does not inherit the exports of an earlier table of its name.
     @Nullable Table owner = isExport && name != null ? tables.find(name) : null;
     @Nullable String after = request.get(token);
-    if (after != null && !after.matches("[0-9a-f]{" + 2 * TOKEN_BYTES + "}")) {
-      throw ApiException.validation("Invalid NextToken");
+    if (after != null && !isToken(after)) {
+      throw TransferRequests.invalidNextToken(after);
     }
     List<Transfer> rest =
         transfers.all().reversed().stream()
@@ -87,6 +86,12 @@ final class ListTransfers implements Operation.Blocking {
     return Response.ok(
         out.endArray()
             .string("NextToken", page.size() < rest.size() ? token(page.getLast()) : null));
+  }
+
+  private static boolean isToken(String text) {
+    return text.matches("[0-9a-f]{" + 2 * TOKEN_BYTES + "}")
+        && new String(HexFormat.of().parseHex(text), US_ASCII)
+            .matches(TransferRequests.ID + "\\x00*");
   }
 
   /// Tokens sort like IDs.

@@ -83,6 +83,7 @@ record StartBulkPutItems(TableResolver tables, TransferRequests requests, Runnab
 
   @Override
   public Response run(Members request) {
+    TransferRequests.checkToken(request.get(TOKEN));
     Transfer.BulkPut spec = spec(request);
     if (requests.archive() == null) {
       throw ApiException.validation(

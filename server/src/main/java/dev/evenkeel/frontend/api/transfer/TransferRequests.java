@@ -30,6 +30,9 @@ public record TransferRequests(
   static final Shape<String> BUCKET = Shape.string(0, 255);
   static final Shape<String> PREFIX = Shape.string(0, 1024);
 
+  /// The pattern of a transfer's ID.
+  static final String ID = "[0-9]{14}-[0-9a-f]{8}";
+
   private static final String BUCKET_PATTERN = "^[a-z0-9A-Z]+[\\.\\-\\w]*[a-z0-9A-Z]+$";
 
   /// Equivalent to the model's pattern, but without its backtracking.
@@ -45,10 +48,7 @@ public record TransferRequests(
   ///
   /// @param path the member's path in validation errors
   Bucket bucket(String name, String path) {
-    if (!BUCKET_NAME.matcher(name).matches()) {
-      throw ValidationMessages.ofConstraint(
-          name, path, "Member must satisfy regular expression pattern: " + BUCKET_PATTERN);
-    }
+    checkBucketName(name, path);
     @Nullable Bucket bucket = buckets.find(name);
     if (bucket == null) {
       throw ApiException.validation(
@@ -58,6 +58,28 @@ public record TransferRequests(
               + name);
     }
     return bucket;
+  }
+
+  /// @param path the member's path in validation errors
+  static void checkBucketName(String name, String path) {
+    if (!BUCKET_NAME.matcher(name).matches()) {
+      throw mismatch(name, path, BUCKET_PATTERN);
+    }
+  }
+
+  static void checkToken(@Nullable String token) {
+    if (token != null && (token.isEmpty() || token.contains("$"))) {
+      throw mismatch(token, "ClientToken", "^[^\\$]+$");
+    }
+  }
+
+  private static ApiException mismatch(String value, String path, String pattern) {
+    return ValidationMessages.ofConstraint(
+        value, path, "Member must satisfy regular expression pattern: " + pattern);
+  }
+
+  static ApiException invalidNextToken(String token) {
+    return ApiException.validation("Invalid Request: Provided nextToken is invalid: " + token);
   }
 
   static void rejectKms(@Nullable String algorithm, @Nullable String key) {

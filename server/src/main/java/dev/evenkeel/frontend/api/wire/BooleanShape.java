@@ -4,7 +4,7 @@ import dev.evenkeel.data.model.ApiException;
 import java.util.List;
 import tools.jackson.core.JsonParser;
 
-/// A Boolean value.
+/// A Boolean value. As on AWS, it may be quoted.
 final class BooleanShape extends Shape<Boolean> {
   static final BooleanShape INSTANCE = new BooleanShape();
 
@@ -16,7 +16,11 @@ final class BooleanShape extends Shape<Boolean> {
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_STRING ->
-          throw ApiException.serialization("Unexpected token received from parser");
+          switch (parser.getString()) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw ApiException.serialization("Unexpected token received from parser");
+          };
       case null, default -> throw Json.unexpected(parser, "java.lang.Boolean");
     };
   }

@@ -24,12 +24,22 @@ public final class ItemJsonReader {
   /// The attribute name of a temporary item that wraps a single value.
   private static final String ONLY = "value";
 
+  private static final String INVALID = "One or more parameter values were invalid: ";
+
+  /// The JSON nesting depth at which the parser of AWS's newer layer fails.
+  private static final int EXTREME_NESTING = 128;
+
   private ItemJsonReader() {}
 
   /// Reads a map of attribute values. The parser must be at its first token.
   public static BinaryItem read(JsonParser parser) {
     ValidatingItemWriter item = new ValidatingItemWriter();
-    map(parser, item);
+    expectMap(parser);
+    for (@Nullable String name = parser.nextName(); name != null; name = parser.nextName()) {
+      parser.nextToken();
+      item.attribute(name);
+      value(parser, item);
+    }
     return item.finish();
   }
 
@@ -55,8 +65,13 @@ public final class ItemJsonReader {
       } catch (ApiException malformed) {
         item.reject(malformed);
       }
+      boolean isFirstProblem = !item.hasProblem();
       item.name(key);
       value(parser, item);
+      if (isFirstProblem && item.hasProblem()) {
+        item.explainIfIrregular(
+            "ExpressionAttributeValues contains invalid value: ", " for key " + key);
+      }
     }
     return reserveDecoded(item.finish(), parser);
   }
@@ -70,7 +85,7 @@ public final class ItemJsonReader {
   public static BinaryItem readStartKey(JsonParser parser) {
     ValidatingItemWriter item = new ValidatingItemWriter();
     map(parser, item);
-    item.prefixError("The provided starting key is invalid: ");
+    item.explainIfIrregular("The provided starting key is invalid: ", "");
     return item.finish();
   }
 
@@ -88,7 +103,7 @@ public final class ItemJsonReader {
     }
     float number = Float.NaN;
     if (type.equals("N")) {
-      number = Numbers.parse(text(parser, "java.lang.String")).floatValue();
+      number = Numbers.parse(string(parser)).floatValue();
     } else {
       parser.skipChildren();
     }
@@ -125,26 +140,43 @@ public final class ItemJsonReader {
   private static void value(JsonParser parser, ValidatingItemWriter item) {
     @Nullable String type = isNull(parser) ? null : nextType(parser);
     if (type == null) {
-      item.reject(ApiException.complete(NO_TYPE));
+      item.rejectIrregular(NO_TYPE);
       return;
+    }
+    if (item.hasProblem() && parser.streamReadContext().getNestingDepth() >= EXTREME_NESTING) {
+      item.onExtremeNesting();
     }
     typed(type, parser, item);
     for (type = nextType(parser); type != null; type = nextType(parser)) {
-      item.reject(ApiException.complete(TWO_TYPES));
+      item.rejectIrregular(TWO_TYPES);
       typed(type, parser, item);
     }
   }
 
   private static void typed(String type, JsonParser parser, ValidatingItemWriter item) {
     switch (type) {
-      case "S" -> item.string(text(parser, "java.lang.String"));
-      case "N" -> item.number(text(parser, "java.lang.String"));
+      case "S" -> item.string(string(parser));
+      case "N" -> item.number(string(parser));
       case "B" -> item.binary(blob(parser));
       case "BOOL" -> item.bool(bool(parser));
       case "NULL" -> item.nul(bool(parser));
-      case "SS" -> item.strings(elements(parser, each -> text(each, "java.lang.String")));
-      case "NS" -> item.numbers(elements(parser, each -> text(each, "java.lang.String")));
-      case "BS" -> item.binaries(elements(parser, ItemJsonReader::blob));
+      case "SS" ->
+          item.strings(
+              elements(
+                  parser,
+                  ItemJsonReader::string,
+                  item,
+                  "An string set may not have a null string as a member"));
+      case "NS" ->
+          item.numbers(
+              elements(parser, ItemJsonReader::string, item, "Numeric sets may not contain null"));
+      case "BS" ->
+          item.binaries(
+              elements(
+                  parser,
+                  ItemJsonReader::blob,
+                  item,
+                  "Binary sets may not contain null or empty values"));
       case "L" -> list(parser, item);
       default -> {
         item.startMap();
@@ -183,13 +215,22 @@ public final class ItemJsonReader {
     item.end();
   }
 
-  private static <T> List<T> elements(JsonParser parser, Function<JsonParser, T> element) {
+  /// @param ifNull the error for a null element
+  private static <T> List<T> elements(
+      JsonParser parser,
+      Function<JsonParser, T> element,
+      ValidatingItemWriter item,
+      String ifNull) {
     expectArray(parser);
     List<T> elements = new ArrayList<>();
     Reservation memory = ParserMemory.of(parser);
     while (parser.nextToken() != JsonToken.END_ARRAY) {
-      memory.add(ParserMemory.ELEMENT_BYTES);
-      elements.add(element.apply(parser));
+      if (parser.currentToken() == JsonToken.VALUE_NULL) {
+        item.rejectIrregular(INVALID + ifNull);
+      } else {
+        memory.add(ParserMemory.ELEMENT_BYTES);
+        elements.add(element.apply(parser));
+      }
     }
     // The next set can reuse this memory.
     memory.add((long) -ParserMemory.ELEMENT_BYTES * elements.size());
@@ -201,6 +242,10 @@ public final class ItemJsonReader {
       throw Json.unexpected(parser, javaClass);
     }
     return parser.getString();
+  }
+
+  private static String string(JsonParser parser) {
+    return text(parser, "java.lang.String");
   }
 
   private static boolean bool(JsonParser parser) {

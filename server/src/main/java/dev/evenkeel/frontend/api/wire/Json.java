@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonEncoding;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
@@ -42,11 +43,27 @@ public final class Json {
   ///
   /// @throws ApiException a SerializationException if the body is not valid UTF-8
   public static JsonParser parser(byte[] body) {
-    return parser(body, ObjectReadContext.empty());
+    if (!UnicodeText.isWellFormed(body)) {
+      throw malformed();
+    }
+    return open(body, ObjectReadContext.empty());
   }
 
-  static JsonParser parser(byte[] body, ObjectReadContext context) {
-    if (looksLikeUtf16(body) || !UnicodeText.isWellFormed(body)) {
+  /// Like [#parser], but for a request. JavaScript programs often cut a string in the middle of a
+  /// surrogate pair. AWS accepts such a string, so the remaining half becomes `?`.
+  static JsonParser requestParser(byte[] body, ObjectReadContext context) {
+    if (UnicodeText.isWellFormed(body)) {
+      return open(body, context);
+    }
+    byte[] repaired = UnicodeText.withoutUnpairedSurrogates(body);
+    if (!UnicodeText.isWellFormed(repaired)) {
+      throw malformed();
+    }
+    return open(repaired, context);
+  }
+
+  private static JsonParser open(byte[] body, ObjectReadContext context) {
+    if (looksLikeUtf16(body)) {
       throw malformed();
     }
     return PARSERS.open(context, body, 0, body.length);
@@ -59,17 +76,47 @@ public final class Json {
   /// Extracts a member from an already parsed body, as compact JSON.
   static String member(byte[] body, String name) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    try (JsonParser parser = parser(body);
+    try (JsonParser parser = parserAt(body, name);
         JsonGenerator out = generator(text)) {
-      parser.nextToken();
-      while (!name.equals(parser.nextName())) {
-        parser.nextToken();
-        parser.skipChildren();
-      }
-      parser.nextToken();
       out.copyCurrentStructure(parser);
     }
     return text.toString(UTF_8);
+  }
+
+  /// Returns the error of AWS's newer parser for a required member that is null or missing.
+  static ApiException missingField(byte[] body, Member<?> member) {
+    try (JsonParser parser = parserAt(body, member.name())) {
+      var token = parser.currentTokenLocation();
+      String place =
+          " at line "
+              + token.getLineNr()
+              + " column "
+              + (token.getColumnNr() + parser.getString().length() - 1);
+      String type =
+          switch (member.shape()) {
+            case ListShape<?> _ -> "a sequence";
+            case NumberShape<?> _ -> "i32";
+            default -> "a string";
+          };
+      return parser.currentToken() == JsonToken.VALUE_NULL
+          ? ApiException.serialization("invalid type: null, expected " + type + place)
+          : ApiException.validation("missing field `" + member.name() + "`" + place);
+    }
+  }
+
+  /// Returns a parser at the value of a member of an already parsed body, or at the body's closing
+  /// brace if it has no such member.
+  private static JsonParser parserAt(byte[] body, String name) {
+    JsonParser parser = requestParser(body, ObjectReadContext.empty());
+    parser.nextToken();
+    for (@Nullable String at = parser.nextName(); at != null; at = parser.nextName()) {
+      parser.nextToken();
+      if (at.equals(name)) {
+        break;
+      }
+      parser.skipChildren();
+    }
+    return parser;
   }
 
   /// Returns the error for invalid JSON. As on AWS, it has no message.

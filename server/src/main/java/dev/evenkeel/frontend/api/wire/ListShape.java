@@ -60,7 +60,7 @@ final class ListShape<E> extends Shape<List<E>> {
         element.addViolationOfElement(() -> format(value), violations);
         reported = true;
       }
-      violations.enterElement(Integer.toString(i + 1));
+      violations.enterElement(i + 1);
       if (item == null) {
         violations.addAbsent();
       } else {

@@ -65,11 +65,7 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
       if (violations.isFull()) {
         return;
       }
-      if (!reported && !key.violated(entry.getKey()).isEmpty()) {
-        violations.addOfPart(violations.asGiven(), "Map keys", key.constraints());
-        reported = true;
-      }
-      key.checkWithin(entry.getKey(), violations);
+      reported = reported || !key.checkKey(entry.getKey(), violations);
       @Nullable V entryValue = entry.getValue();
       if (entryValue instanceof List<?> list
           && list.isEmpty()

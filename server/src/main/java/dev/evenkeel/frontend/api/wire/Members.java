@@ -20,6 +20,8 @@ public final class Members {
   /// The deferred errors of delegated values, indexed by ordinal. Null if there are none.
   private @Nullable ApiException @Nullable [] problems;
 
+  private boolean isRegular = true;
+
   Members(Structure structure, int size) {
     this.structure = structure;
     this.values = new @Nullable Object[size];
@@ -105,6 +107,15 @@ public final class Members {
       case String _, Boolean _ -> value;
       case null, default -> null;
     };
+  }
+
+  /// Whether AWS's newer validation layer can read this request; see [ItemValidation].
+  public boolean isRegular() {
+    return isRegular;
+  }
+
+  void markIrregular() {
+    isRegular = false;
   }
 
   void set(Member<?> member, Object value) {

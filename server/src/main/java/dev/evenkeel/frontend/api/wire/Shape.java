@@ -41,6 +41,15 @@ public abstract class Shape<T> {
     violations.addOfPart(list.get(), "Member", constraints());
   }
 
+  /// Records the violations of a map's key. Returns whether the key is valid.
+  boolean checkKey(T key, Violations violations) {
+    boolean isValid = violated(key).isEmpty();
+    if (!isValid) {
+      violations.addOfKeys(constraints());
+    }
+    return isValid;
+  }
+
   /// Adds all violations of this shape's constraints, including nested ones.
   final void check(T value, Violations violations) {
     List<String> violated = violated(value);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -25,8 +26,8 @@ public final class Structure extends Shape<Members> {
   private final List<Member<?>> members;
   private final Map<String, Member<?>> byName;
 
-  /// The members in validation order. To match AWS, this is the iteration order of a Java `HashMap`
-  /// of their camelCase names.
+  /// The members in validation order. To match AWS, this is usually the iteration order of a Java
+  /// `HashMap` of their camelCase names.
   private final List<Member<?>> validationOrder;
 
   private final ValidationMessages messages;
@@ -37,7 +38,9 @@ public final class Structure extends Shape<Members> {
   /// The constraint that an object without members violates, if any.
   private final List<String> ofEmpty;
 
-  private Structure(String name, List<Member<?>> members, List<String> ofEmpty) {
+  /// @param order the members that are validated before all others
+  private Structure(
+      String name, List<Member<?>> members, List<String> ofEmpty, List<Member<?>> order) {
     this.ofEmpty = ofEmpty;
     this.name = name;
     this.operation = name.replaceFirst("(" + INPUT + "|Request)$", "");
@@ -51,7 +54,8 @@ public final class Structure extends Shape<Members> {
     }
     Map<String, Member<?>> byCamelName = new HashMap<>();
     members.forEach(member -> byCamelName.put(Json.lowerCamel(member.name()), member));
-    this.validationOrder = List.copyOf(byCamelName.values());
+    this.validationOrder =
+        Stream.concat(order.stream(), byCamelName.values().stream()).distinct().toList();
     this.messages =
         ValidationMessages.of(
             name.endsWith(INPUT) ? name.substring(0, name.length() - INPUT.length()) : name);
@@ -95,14 +99,19 @@ public final class Structure extends Shape<Members> {
     memory.add(scratch);
     Members read = parse(body, memory);
     memory.tryResize(memory.bytes() - scratch);
-    Violations violations = new Violations(messages, body, region);
+    Violations violations = new Violations(body, region);
     check(read, violations);
-    violations.throwAny();
+    if (!violations.all().isEmpty()) {
+      throw messages.ofConstraints(violations, read);
+    }
+    if (!violations.isRegular()) {
+      read.markIrregular();
+    }
     return read;
   }
 
   private Members parse(byte[] body, Reservation memory) {
-    try (JsonParser parser = Json.parser(body, new ParserMemory(memory))) {
+    try (JsonParser parser = Json.requestParser(body, new ParserMemory(memory))) {
       @Nullable JsonToken first = parser.nextToken();
       if (first == null) {
         throw Json.malformed();
@@ -246,14 +255,19 @@ public final class Structure extends Shape<Members> {
     }
 
     public Structure build() {
-      return new Structure(name, members, List.of());
+      return new Structure(name, members, List.of(), List.of());
+    }
+
+    /// Builds an input for which AWS lists the violations of these members first.
+    public Structure buildValidatingFirst(Member<?>... order) {
+      return new Structure(name, members, List.of(), List.of(order));
     }
 
     /// Builds the shape of a list's element that needs at least one member.
     ///
     /// @param constraint the wording of that rule
     public Structure buildNonEmpty(String constraint) {
-      return new Structure(name, members, List.of(constraint));
+      return new Structure(name, members, List.of(constraint), List.of());
     }
 
     private <T> Member<T> add(String member, Shape<T> shape, boolean required) {

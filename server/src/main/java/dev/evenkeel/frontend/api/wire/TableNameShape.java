@@ -2,23 +2,14 @@ package dev.evenkeel.frontend.api.wire;
 
 import dev.evenkeel.data.model.Limits;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 
-/// A table name or ARN. The service model only limits it to 1–1024 characters. AWS additionally
-/// applies the naming rules to any value that is not an ARN.
-///
-/// Table operations measure the length in UTF-16 units. Item operations measure it in code points,
-/// and check for an empty name first.
+/// A table name or ARN. The service model only limits it to 1–1024 characters. AWS applies the
+/// naming rules at a later stage, to any value that is not an ARN.
 final class TableNameShape extends Shape<String> {
   static final TableNameShape OF_TABLES = new TableNameShape(false);
   static final TableNameShape OF_ITEMS = new TableNameShape(true);
-  private static final String ARN_PREFIX = "arn:";
-  private static final Pattern ARN = Pattern.compile("arn:[^:]+:[^:]+:([^:]+):[^:]+:([^/]+)/(.*)");
-  private static final String ARN_FORM =
-      "Valid ARN format is 'arn:<awsPartition>:<vendor>:<region>:<subscriber>:resourceType/resourceName', where Resource name must have length less than or equal to 255, Resource name must have length greater than or equal to 3, Resource name must satisfy regular expression pattern: "
-          + StringShape.NAME_PATTERN;
 
   private final boolean ofItems;
 
@@ -39,30 +30,57 @@ final class TableNameShape extends Shape<String> {
     return constraints;
   }
 
+  /// Table operations leave an empty name to the naming rules.
   @Override
   List<String> violated(String value) {
-    if (value.startsWith(ARN_PREFIX) || (ofItems && value.isEmpty())) {
-      return Violations.ofLength(value.length(), 1, Limits.TABLE_ARN_CHARS_MAX);
-    }
-    int length = ofItems ? value.codePointCount(0, value.length()) : value.length();
-    return StringShape.withPattern(
-        Violations.ofLength(length, Limits.TABLE_NAME_CHARS_MIN, Limits.TABLE_NAME_CHARS_MAX),
-        value);
+    return Violations.ofLength(value.length(), ofItems ? 1 : 0, Limits.TABLE_ARN_CHARS_MAX);
   }
 
   @Override
   void checkWithin(String value, Violations violations) {
-    if (!ofItems || !value.startsWith(ARN_PREFIX) || value.length() > Limits.TABLE_ARN_CHARS_MAX) {
+    if (isName(value) || !violated(value).isEmpty()) {
       return;
     }
-    Matcher arn = ARN.matcher(value);
-    if (!arn.matches() || !isName(arn.group(3))) {
-      violations.add(value, List.of(ARN_FORM));
-    } else if (!arn.group(2).equals("table")) {
-      violations.add(value, List.of("Invalid resource type"));
-    } else if (violations.isOtherRegion(arn.group(1))) {
-      violations.add(value, List.of("Invalid AWS region"));
+    if (!value.startsWith(TableArn.PREFIX)) {
+      violations.add(value, List.of(Violation.NAMING_RULES));
+      return;
     }
+    @Nullable String constraint = ofItems ? TableArn.violated(value, violations.region()) : null;
+    if (constraint != null) {
+      violations.add(value, List.of(constraint));
+    }
+  }
+
+  /// A batch does not report which segment of an ARN is invalid.
+  @Override
+  boolean checkKey(String key, Violations violations) {
+    if (!violated(key).isEmpty()) {
+      violations.addOfKey(key, violated(key));
+      return false;
+    }
+    if (isName(key)) {
+      return true;
+    }
+    boolean isArn = key.startsWith(TableArn.PREFIX);
+    if (isArn && TableArn.violated(key, violations.region()) == null) {
+      return true;
+    }
+    violations.addOfKeys(
+        isArn
+            ? List.of(
+                "Valid resource name or resource arn must be given. Valid resource arn"
+                    + TableArn.FORMAT)
+            : constraints());
+    return false;
+  }
+
+  /// Returns the naming rules that a name violates: first its length, then the pattern.
+  ///
+  /// @param length in the unit of the stage that checks it
+  static List<String> violatedRules(String name, int length) {
+    return StringShape.withPattern(
+        Violations.ofLength(length, Limits.TABLE_NAME_CHARS_MIN, Limits.TABLE_NAME_CHARS_MAX),
+        name);
   }
 
   static boolean isName(String value) {

@@ -19,6 +19,7 @@ public final class UnicodeText {
   /// The length of a Unicode escape: a backslash, `u` and four hex digits.
   private static final int UNIT_ESCAPE_BYTES = 6;
 
+  private static final byte[] QUESTION_MARK = {'\\', 'u', '0', '0', '3', 'f'};
   private static final int MALFORMED = -1;
 
   private UnicodeText() {}
@@ -41,6 +42,21 @@ public final class UnicodeText {
       }
     }
     return true;
+  }
+
+  /// Returns a copy in which each escape of an unpaired surrogate is an escape of `?`.
+  static byte[] withoutUnpairedSurrogates(byte[] json) {
+    byte[] copy = json.clone();
+    int at = 0;
+    while (at < copy.length) {
+      int next = copy[at] == '\\' ? afterEscape(copy, at) : at + 1;
+      if (next == MALFORMED) {
+        System.arraycopy(QUESTION_MARK, 0, copy, at, UNIT_ESCAPE_BYTES);
+      } else {
+        at = next;
+      }
+    }
+    return copy;
   }
 
   /// Skips ASCII without escapes, eight bytes at a time.

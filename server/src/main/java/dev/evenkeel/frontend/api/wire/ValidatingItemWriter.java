@@ -34,6 +34,9 @@ final class ValidatingItemWriter {
 
   private int reportedBytes;
 
+  /// False once the value shows that only AWS's older layer can read it; see [ItemValidation].
+  private boolean isRegular = true;
+
   /// Collects numbers as spelled in the request; null if not needed.
   private final @Nullable List<String> numbers;
 
@@ -79,18 +82,41 @@ final class ValidatingItemWriter {
     reject(ApiException.validation(text));
   }
 
-  /// Prefixes the error message, if there is one, with context.
-  void prefixError(String prefix) {
-    if (problem != null) {
-      problem = ApiException.validation(prefix + problem.getMessage());
+  /// Rejects a value that AWS's newer layer cannot read.
+  void rejectIrregular(String text) {
+    reject(text);
+    isRegular = false;
+  }
+
+  /// Records a level that is too deep for AWS's newer layer. The writer has already rejected it.
+  void onExtremeNesting() {
+    isRegular = false;
+  }
+
+  boolean hasProblem() {
+    return problem != null;
+  }
+
+  /// Adds the context that only AWS's older layer gives to an error.
+  void explainIfIrregular(String prefix, String suffix) {
+    if (problem != null && !isRegular) {
+      problem = ApiException.validation(prefix + problem.getMessage() + suffix);
     }
+  }
+
+  /// Starts a top-level attribute. AWS's older layer checks these names before any value.
+  void attribute(String name) {
+    if (!isRegular && name.isEmpty()) {
+      problem = ApiException.emptyAttributeName();
+    }
+    name(name);
   }
 
   /// @throws ApiException a ValidationException if the item is invalid, or a SerializationException
   ///   if it has a duplicate name
   BinaryItem finish() {
     if (problem != null) {
-      throw problem;
+      throw isRegular ? problem : ApiException.complete(String.valueOf(problem.getMessage()));
     }
     return writer.finish();
   }

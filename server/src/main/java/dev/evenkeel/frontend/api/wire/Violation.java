@@ -7,12 +7,18 @@ import org.jspecify.annotations.Nullable;
 
 /// A constraint that a request value violates.
 ///
-/// @param path the steps from the input to the value; each is a [Member], or an element's index or
-///   key followed by the word `member`
+/// @param path the steps from the input to the value; each is a [Member], or an element's one-based
+///   number or key followed by the word `member`
 /// @param value the value as shown in the message, or null if it is absent
 /// @param constraint the constraint as worded in the message
 record Violation(List<Object> path, @Nullable String value, String constraint) {
   static final String ABSENT = "Member must not be null";
+
+  /// Stands for the rules of a table name. [#expanded] determines which of them the name violates.
+  static final String NAMING_RULES = "Member must be a table name";
+
+  /// The subject of a constraint that a map's key violates.
+  static final String MAP_KEYS = "Map keys";
 
   Violation {
     path = List.copyOf(path);
@@ -20,6 +26,34 @@ record Violation(List<Object> path, @Nullable String value, String constraint) {
 
   boolean isAbsence() {
     return constraint.equals(ABSENT);
+  }
+
+  boolean isOfNamingRules() {
+    return constraint.equals(NAMING_RULES);
+  }
+
+  boolean isOfMapKeys() {
+    return constraint.startsWith(MAP_KEYS);
+  }
+
+  /// Returns one violation for each rule that a table name violates, or else only this one.
+  ///
+  /// @param countsCodePoints false to measure the name in UTF-16 units
+  List<Violation> expanded(boolean countsCodePoints) {
+    if (value == null || !isOfNamingRules()) {
+      return List.of(this);
+    }
+    int length = countsCodePoints ? value.codePointCount(0, value.length()) : value.length();
+    return TableNameShape.violatedRules(value, length).stream().map(this::with).toList();
+  }
+
+  Violation with(String otherConstraint) {
+    return new Violation(path, value, otherConstraint);
+  }
+
+  /// Whether the value belongs to this member of the input itself.
+  boolean isOf(String member) {
+    return path.size() == 1 && member().equals(member);
   }
 
   /// Whether the value violates a length or range constraint.
@@ -50,7 +84,15 @@ record Violation(List<Object> path, @Nullable String value, String constraint) {
   /// Formats the message with wire member names and no value: `Value at 'TableName' failed to
   /// satisfy …`.
   String bareText() {
-    return failed("Value", at(Member::name), constraint);
+    // This form counts the elements of a list from zero.
+    List<Object> steps =
+        path.stream().map(step -> step instanceof Integer number ? number - 1 : step).toList();
+    return failed("Value", new Violation(steps, value, constraint).at(Member::name), constraint);
+  }
+
+  /// Formats the message with camelCase member names and no value, as DynamoDB Streams does.
+  String textWithoutValue() {
+    return failed("Value", at(member -> Json.lowerCamel(member.name())), constraint);
   }
 
   private static String failed(String value, String at, String constraint) {

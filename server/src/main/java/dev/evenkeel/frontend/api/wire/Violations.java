@@ -15,9 +15,8 @@ public final class Violations {
   static final int REPORTED_MAX = 10;
 
   /// The maximum number of characters shown for a value, to keep the response small.
-  static final int SHOWN_MAX = 2_048;
+  static final int SHOWN_MAX = 65_536;
 
-  private final ValidationMessages messages;
   private final byte[] body;
   private final String region;
 
@@ -28,11 +27,14 @@ public final class Violations {
   private @Nullable List<Violation> found;
   private @Nullable ApiException postponed;
 
+  /// See [ItemValidation].
+  private boolean isRegular = true;
+
   /// @param body the raw request body
   /// @param region the region that ARNs must name, or an empty string for any
-  Violations(ValidationMessages messages, byte[] body, String region) {
+  Violations(byte[] body, String region) {
     this.region = region;
-    this.messages = messages;
+
     this.body = body;
   }
 
@@ -64,8 +66,18 @@ public final class Violations {
     return constraints;
   }
 
-  boolean isOtherRegion(String name) {
-    return !region.isEmpty() && !region.equals(name);
+  /// Returns the region that ARNs must name, or an empty string for any.
+  String region() {
+    return region;
+  }
+
+  byte[] body() {
+    return body;
+  }
+
+  /// Whether every attribute value has exactly one type, and none is nested extremely deeply.
+  boolean isRegular() {
+    return isRegular;
   }
 
   /// Descends into a member of the current value.
@@ -74,8 +86,8 @@ public final class Violations {
   }
 
   /// Descends into an element of the current value.
-  void enterElement(String indexOrKey) {
-    path[depth++] = indexOrKey;
+  void enterElement(Object numberOrKey) {
+    path[depth++] = numberOrKey;
     path[depth++] = "member";
   }
 
@@ -96,8 +108,19 @@ public final class Violations {
   ///
   /// @param constraints the violated constraints in reporting order; not empty
   void add(String value, List<String> constraints) {
-    int reported = messages.reportsAllConstraints() ? constraints.size() : 1;
-    constraints.subList(0, reported).forEach(constraint -> add(value, constraint));
+    constraints.forEach(constraint -> add(value, constraint));
+  }
+
+  /// Records the violations of one key of the current map, at that key's path.
+  void addOfKey(String key, List<String> constraints) {
+    path[depth++] = shortened(key);
+    add(key, constraints);
+    depth--;
+  }
+
+  /// Records that some key of the current map violates one of these constraints.
+  void addOfKeys(List<String> constraints) {
+    addOfPart(Json.member(body, path[0].toString()), Violation.MAP_KEYS, constraints);
   }
 
   /// Records that an element or key is invalid. The message lists all of its constraints.
@@ -115,14 +138,10 @@ public final class Violations {
     }
   }
 
-  /// Returns the top-level member being checked, as JSON from the request.
-  String asGiven() {
-    return Json.member(body, path[0].toString());
-  }
-
   /// Defers an error from a delegated value until [#takePostponed] is called. Only the first error
   /// is kept.
   void postpone(ApiException problem) {
+    isRegular &= !problem.isComplete();
     if (postponed == null) {
       postponed = problem;
     }
@@ -140,11 +159,9 @@ public final class Violations {
     return found != null && found.size() == REPORTED_MAX;
   }
 
-  /// @throws ApiException a ValidationException if any violation was recorded
-  void throwAny() {
-    if (found != null) {
-      throw messages.ofConstraints(found);
-    }
+  /// Returns the violations in the order in which they were recorded.
+  List<Violation> all() {
+    return found == null ? List.of() : found;
   }
 
   private static String shortened(String value) {

@@ -19,8 +19,8 @@
 ///    nesting beyond [Json#NESTING_MAX], a value of the wrong JSON type, or a duplicate member or
 ///    key. Duplicates are rejected instead of letting one of them win.
 /// 2. Shape constraints (required members, lengths, patterns, ranges and enums) are checked after
-///    the whole body is read. [Violations] collects the failures, and [ValidationMessages] formats
-///    them as AWS's ValidationException.
+///    the whole body is read. [Violations] collects the failures. [ItemValidation] and
+///    [ControlValidation] model the stages in which AWS reports them.
 /// 3. An error inside a delegated value, such as an item, is deferred until the operation reads
 ///    that member; see [Members]. An operation reads every member that is present.
 ///

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,10 @@ class BackupJsonTest {
             .withDerivedState(state -> state.withExpiry(new Expiry("ttl", status)));
     JsonOut out = JsonOut.start();
     BackupJson.description(
-        Backup.started("id", "name", table, 1, Backup.Type.USER), RetentionLimits.DEFAULT, out);
+        Backup.started("id", "name", table, 1, Backup.Type.USER),
+        RetentionLimits.DEFAULT,
+        new Arns("local"),
+        out);
     return out.toText();
   }
 }

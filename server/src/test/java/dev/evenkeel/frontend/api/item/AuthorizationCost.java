@@ -75,7 +75,8 @@ public final class AuthorizationCost {
                     new Telemetry()),
                 (_, _) -> null,
                 new ClusterVersion(new InMemorySystemTable()),
-                environment.memory().heap().cache()));
+                environment.memory().heap().cache(),
+                false));
   }
 
   public static void main(String[] args) throws Exception {

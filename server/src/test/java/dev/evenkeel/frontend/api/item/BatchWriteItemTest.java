@@ -72,7 +72,7 @@ final class BatchWriteItemTest {
           """
           {'PutRequest':{'Item':{'h':{'S':'a'}}}},{'PutRequest':{'Item':{'h':{'S':'a'}}}}     | Provided list of item keys contains duplicates
           {'PutRequest':{'Item':{'h':{'S':'a'}}}},{'DeleteRequest':{'Key':{'h':{'S':'a'}}}}   | Provided list of item keys contains duplicates
-          {}                                                                                  | Supplied AttributeValue is empty, must contain exactly one of the supported datatypes
+          {}                                                                                  | Supplied AttributeValue has more than one datatypes set, must contain exactly one of the supported datatypes
           {'PutRequest':{'Item':{'h':{'S':'a'}}},'DeleteRequest':{'Key':{'h':{'S':'a'}}}}     | Supplied AttributeValue has more than one datatypes set, must contain exactly one of the supported datatypes
           {'PutRequest':{}}                                                                   | 1 validation error detected: Value null at 'requestItems.Tab.member.1.member.putRequest.item' failed to satisfy constraint: Member must not be null
           """)

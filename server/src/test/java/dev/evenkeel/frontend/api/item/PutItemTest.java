@@ -61,7 +61,7 @@ final class PutItemTest {
       quoteCharacter = '"',
       textBlock =
           """
-          'ReturnValues':'X'                        | Failed to satisfy constraint: Member must satisfy enum value set: [ALL_OLD, UPDATED_OLD, ALL_NEW, UPDATE_NEW, NONE]
+          'ReturnValues':'X'                        | Failed to satisfy constraint: Member must satisfy enum value set: [ALL_OLD, UPDATED_OLD, ALL_NEW, UPDATED_NEW, NONE]
           'ReturnConsumedCapacity':'X'              | Value 'X' at 'returnConsumedCapacity' failed to satisfy constraint: Member must satisfy enum value set: [INDEXES, TOTAL, NONE]
           'ReturnItemCollectionMetrics':'X'         | Value 'X' at 'returnItemCollectionMetrics' failed to satisfy constraint: Member must satisfy enum value set: [SIZE, NONE]
           'ReturnValuesOnConditionCheckFailure':'X' | Value 'X' at 'returnValuesOnConditionCheckFailure' failed to satisfy constraint: Member must satisfy enum value set: [ALL_OLD, NONE]
@@ -200,8 +200,8 @@ final class PutItemTest {
           'Item':{'h':{'S':1}}      | NUMBER_VALUE cannot be converted to String
           'Item':{'h':{'N':1}}      | NUMBER_VALUE cannot be converted to String
           'Item':{'h':{'N':1.5}}    | DECIMAL_VALUE cannot be converted to String
-          'Item':{'h':{'BOOL':'true'}} | Unexpected token received from parser
-          'Item':{'h':{'NULL':'true'}} | Unexpected token received from parser
+          'Item':{'h':{'BOOL':'yes'}} | Unexpected token received from parser
+          'Item':{'h':{'NULL':'yes'}} | Unexpected token received from parser
           'Item':{'h':{'BOOL':1}}   | NUMBER_VALUE cannot be converted to Boolean
           'Item':{'h':{'SS':'x'}}   | Unexpected field type
           'Item':{'h':{'SS':{}}}    | Start of structure or map found where not expected

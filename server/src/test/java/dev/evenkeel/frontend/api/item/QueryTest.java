@@ -161,7 +161,7 @@ final class QueryTest {
           {'h':{'S':'a'}}                               | The provided starting key is invalid
           {'h':{'S':'a'},'r':{'N':'1'}}                 | The provided starting key is invalid
           {'h':{'S':'a'},'r':{'S':'a'},'x':{'S':'a'}}   | The provided starting key is invalid
-          {'h':{'S':'a'},'r':{'SS':[]}}                 | The provided starting key is invalid: One or more parameter values were invalid: An string set  may not be empty
+          {'h':{'S':'a'},'r':{'SS':[]}}                 | One or more parameter values were invalid: An string set  may not be empty
           {'h':{'S':'a'},'r':{'S':''}}                  | One or more parameter values are not valid. The AttributeValue for a key attribute cannot contain an empty string value. Key: r
           {'h':{'S':'b'},'r':{'S':'a'}}                 | The provided starting key is outside query boundaries based on provided conditions
           """)

@@ -89,12 +89,12 @@ final class ScanTest {
   void chargesForBytesRead() {
     assertThat(database.ok("Scan", "'Select':'COUNT','ReturnConsumedCapacity':'TOTAL'"))
         .isEqualTo(
-            "{'Count':60,'ScannedCount':60,'ConsumedCapacity':{'TableName':'Tab','CapacityUnits':0.5}}");
+            "{'Count':60,'ScannedCount':60,'ConsumedCapacity':{'TableName':'Tab','CapacityUnits':2.0}}");
     assertThat(
             database.ok(
                 "Scan",
                 "'Select':'COUNT','ConsistentRead':true,'ReturnConsumedCapacity':'INDEXES'"))
-        .endsWith("'CapacityUnits':1.0,'Table':{'CapacityUnits':1.0}}}");
+        .endsWith("'CapacityUnits':4.0,'Table':{'CapacityUnits':4.0}}}");
   }
 
   @ParameterizedTest
@@ -112,7 +112,7 @@ final class ScanTest {
           'ExclusiveStartKey':{'x':{'N':'1'}} | The provided starting key is invalid
           'ExclusiveStartKey':{'h':{'N':'1'},'x':{'N':'1'}} | The provided starting key is invalid
           'ExclusiveStartKey':{'x':{'N':'1'}},'TotalSegments':2,'Segment':0 | The provided starting key is invalid
-          'ExclusiveStartKey':{'h':{'N':'x'}} | The provided starting key is invalid: The parameter cannot be converted to a numeric value: x
+          'ExclusiveStartKey':{'h':{'N':'x'}} | The parameter cannot be converted to a numeric value: x
           """)
   void rejectsInvalidScans(String members, String message) {
     assertThat(database.rejection("Scan", members)).isEqualTo("ValidationException: " + message);

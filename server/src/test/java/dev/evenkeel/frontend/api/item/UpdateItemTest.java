@@ -142,7 +142,6 @@ final class UpdateItemTest {
           """
           {'SS':[]}    | 1 validation error detected: One or more parameter values were invalid: An string set  may not be empty
           {'N':'12e'}  | 1 validation error detected: The parameter cannot be converted to a numeric value: 12e
-          {'L':[{}]}   | Supplied AttributeValue is empty, must contain exactly one of the supported datatypes
           """)
   void rejectsInvalidValuesInBothUpdateForms(String value, String message) {
     assertThat(

@@ -67,14 +67,16 @@ final class BatchExecuteStatementTest {
     assertThat(
             run(
                 "INSERT INTO Tab VALUE {'h': 'b', 'r': 1}",
-                "INSERT INTO Tab VALUE {'h': 'a', 'r': 1}",
-                "UPDATE Tab SET n = 6 WHERE h = 'a' AND r = 1 AND n = 4",
+                "UPDATE Tab SET n = 6 WHERE h = 'c' AND r = 1 AND n = 4",
                 "UPDATE Tab SET n = 7 WHERE h = 'a' AND r = 1 RETURNING MODIFIED NEW *",
                 "DELETE FROM Other WHERE k = 'o' RETURNING ALL OLD *",
                 "DELETE FROM Other WHERE k = 'p' RETURNING ALL OLD *",
                 "DELETE FROM Other WHERE k = 'p' RETURNING MODIFIED OLD *"))
         .isEqualTo(
-            "{'Responses':[{'TableName':'Tab'},{'Error':{'Code':'DuplicateItem','Message':'Duplicate primary key exists in table'},'TableName':'Tab'},{'Error':{'Code':'ConditionalCheckFailed','Message':'The conditional request failed'},'TableName':'Tab'},{'TableName':'Tab','Item':{'n':{'N':'7'}}},{'TableName':'Other','Item':{'k':{'S':'o'}}},{'TableName':'Other'},{'Error':{'Code':'ValidationError','Message':'Invalid returning clause: RETURNING MODIFIED OLD *. Only RETURNING ALL OLD * is allowed in DELETE statements.'}}]}");
+            "{'Responses':[{'TableName':'Tab'},{'Error':{'Code':'ConditionalCheckFailed','Message':'The conditional request failed'},'TableName':'Tab'},{'TableName':'Tab','Item':{'n':{'N':'7'}}},{'TableName':'Other','Item':{'k':{'S':'o'}}},{'TableName':'Other'},{'Error':{'Code':'ValidationError','Message':'Invalid returning clause: RETURNING MODIFIED OLD *. Only RETURNING ALL OLD * is allowed in DELETE statements.'}}]}");
+    assertThat(run("INSERT INTO Tab VALUE {'h': 'a', 'r': 1}"))
+        .isEqualTo(
+            "{'Responses':[{'Error':{'Code':'DuplicateItem','Message':'Duplicate primary key exists in table'},'TableName':'Tab'}]}");
   }
 
   @Test
@@ -129,7 +131,7 @@ final class BatchExecuteStatementTest {
                 Statements.batch(
                     "SELECT * FROM Other WHERE k = 'o'", "DELETE FROM Other WHERE k = 'o'")))
         .isEqualTo(
-            "ValidationException: The entire batch must consist of either read statements or write statements, you cannot mix both in one batch.");
+            "ValidationException: Read and write requests together in the same batch is not supported.");
     assertThat(database.ok("GetItem", "{'TableName':'Other','Key':{'k':{'S':'o'}}}"))
         .contains("'Item'");
     assertThat(database.rejection("BatchExecuteStatement", "{'Statements':[]}"))

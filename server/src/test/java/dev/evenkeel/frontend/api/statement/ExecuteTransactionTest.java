@@ -83,7 +83,7 @@ final class ExecuteTransactionTest {
     assertThat(database.rejection("ExecuteTransaction", request(write, write)))
         .endsWith("Transaction request cannot include multiple operations on one item");
     assertThat(database.rejection("ExecuteTransaction", request(write + " RETURNING ALL OLD *")))
-        .endsWith("RETURNING is not supported in a transaction");
+        .endsWith("RETURNING clause is not supported in ExecuteTransaction.");
   }
 
   @Test

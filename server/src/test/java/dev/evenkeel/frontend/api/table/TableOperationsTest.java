@@ -44,7 +44,7 @@ final class TableOperationsTest {
           """
           arn:aws:dynamodb:eu-west-3:000000000000:table/abc       | ValidationException: 1 validation error detected: Invalid AWS region in 'arn:aws:dynamodb:eu-west-3:000000000000:table/abc'
           arn:aws:dynamodb:local:123456789012:table/abc           | AccessDeniedException: Access is denied
-          arn:aws:dynamodb:local:000000000000:table/abc/index/byG | ValidationException: Invalid TableArn: Invalid ResourceArn provided as input arn:aws:dynamodb:local:000000000000:table/abc/index/byG
+          arn:aws:dynamodb:local:000000000000:chair/abc           | ValidationException: 1 validation error detected: Invalid resource type in 'arn:aws:dynamodb:local:000000000000:chair/abc'
           """)
   void rejectsForeignOrNonTableArn(String arn, String rejection) {
     tables.create("abc");
@@ -83,8 +83,7 @@ final class TableOperationsTest {
             "{\"TableDescription\":{\"TableName\":\"abc\",\"TableStatus\":\"DELETING\","
                 + "\"ProvisionedThroughput\":{\"NumberOfDecreasesToday\":0,\"ReadCapacityUnits\":0,"
                 + "\"WriteCapacityUnits\":0},\"BillingModeSummary\":{\"BillingMode\":"
-                + "\"PAY_PER_REQUEST\",\"LastUpdateToPayPerRequestDateTime\":1700000000.000},"
-                + "\"TableSizeBytes\":4000,\"ItemCount\":3,\"TableArn\":\""
+                + "\"PAY_PER_REQUEST\",\"LastUpdateToPayPerRequestDateTime\":1700000000.000},\"TableThroughputModeSummary\":{\"TableThroughputMode\":\"PAY_PER_REQUEST\",\"LastUpdateToPayPerRequestDateTime\":1700000000.000},\"TableSizeBytes\":4000,\"ItemCount\":3,\"TableArn\":\""
                 + ARN
                 + "\",\"TableId\":\"?\",\"DeletionProtectionEnabled\":false}}");
     tables.settle();
@@ -153,8 +152,8 @@ final class TableOperationsTest {
     tables.create("abc");
     String update =
         "{\"TableName\":\"abc\",\"PointInTimeRecoverySpecification\":"
-            + "{\"PointInTimeRecoveryEnabled\":%s,\"RecoveryPeriodInDays\":%d}}";
-    assertThat(tables.call("UpdateContinuousBackups", update.formatted(false, 35)))
+            + "{\"PointInTimeRecoveryEnabled\":%s,\"RecoveryPeriodInDays\":%s}}";
+    assertThat(tables.call("UpdateContinuousBackups", update.formatted(false, null)))
         .isEqualTo(tables.call("DescribeContinuousBackups", "{\"TableName\":\"abc\"}"));
     assertThat(tables.rejection("UpdateContinuousBackups", update.formatted(true, 1)))
         .isEqualTo(

@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.api.wire;
 
 import dev.evenkeel.data.model.Limits;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +20,7 @@ public final class ModelCases {
   /// @param path the path of the invalid member
   /// @param request the input's members
   /// @param problem the expected message, or the part of it that follows the value
-  /// @param alone whether this error is reported alone, unless a required member is missing
-  public record Case(
-      String operation, String path, Map<?, ?> request, String problem, boolean alone) {
+  public record Case(String operation, String path, Map<?, ?> request, String problem) {
     public String body() {
       return json(request);
     }
@@ -41,11 +38,6 @@ public final class ModelCases {
       return json(both);
     }
 
-    /// Returns the number of violated constraints.
-    public int errors() {
-      return problem.split("; Value ", -1).length;
-    }
-
     public boolean isAbsence() {
       return problem.endsWith(Violation.ABSENT);
     }
@@ -61,16 +53,6 @@ public final class ModelCases {
   private static final int SHOWN_MAX = 300;
   private static final String ATTRIBUTE_VALUE = "AttributeValue";
   private static final String TABLE = "TableArn";
-
-  /// The table name constraints that AWS enforces but the service model does not declare.
-  private static final String TABLE_TEXTS =
-      "[Member must have length less than or equal to 255, Member must have length greater than or"
-          + " equal to 3, Member must satisfy regular expression pattern: [a-zA-Z0-9_.-]+]";
-
-  /// The members of item operations whose length and range errors omit the value.
-  private static final Pattern WITHOUT_VALUE =
-      Pattern.compile(
-          "TransactItems|ClientRequestToken|RequestItems(\\.[^.]+\\.member(\\.Keys)?)?");
 
   private static final Pattern ITEM_OPERATION =
       Pattern.compile(
@@ -116,18 +98,18 @@ public final class ModelCases {
   }
 
   /// A value's position in its container, which determines the path and wording of its violations.
-  private record Position(String at, String own, boolean element, boolean listed) {
+  private record Position(String at, boolean element, boolean listed) {
     static Position member(String at) {
-      return new Position(at, at, false, false);
+      return new Position(at, false, false);
     }
 
     static Position listElement(String list) {
-      return new Position(list + ".1.member", list, true, true);
+      return new Position(list + ".1.member", true, true);
     }
 
     static Position mapValue(String map, String key) {
       String at = map + "." + key + ".member";
-      return new Position(at, at, true, false);
+      return new Position(at, true, false);
     }
   }
 
@@ -148,7 +130,7 @@ public final class ModelCases {
   private void visit(String shape, Position position, UnaryOperator<Object> embed) {
     wrongTypes(shape, position, embed);
     if (shape.equals(ATTRIBUTE_VALUE)) {
-      values.add(new Case(operation, position.at, (Map<?, ?>) embed.apply(Map.of()), "", false));
+      values.add(new Case(operation, position.at, (Map<?, ?>) embed.apply(Map.of()), ""));
       return;
     }
     ownConstraints(shape, position, embed);
@@ -176,11 +158,7 @@ public final class ModelCases {
   }
 
   private void absent(String path, Object request) {
-    add(
-        path,
-        request,
-        "Value null at '" + camel(path) + "' failed to satisfy constraint: " + Violation.ABSENT,
-        false);
+    add(path, request, Violation.ABSENT);
   }
 
   /// Adds a case for each of the shape's own constraints.
@@ -196,55 +174,17 @@ public final class ModelCases {
       Object value,
       UnaryOperator<Object> embed) {
     if (position.at.matches("RequestItems\\.[^.]+\\.member") && List.of().equals(value)) {
-      String problem =
-          "' at 'requestItems' failed to satisfy constraint: Map value must satisfy constraint: "
-              + texts(shape);
-      add(position.at, embed.apply(value), problem, false);
-      return;
+      add(position.at, embed.apply(value), "Map value must satisfy constraint: " + texts(shape));
+    } else {
+      add(
+          position.at,
+          embed.apply(value),
+          position.listed ? "Member must satisfy constraint: " + texts(shape) : constraint);
     }
-    if (!position.listed && isReportedAlone(position.at, constraint, value)) {
-      boolean isEnum = position.at.matches("ReturnValues|ConditionalOperator");
-      String problem =
-          isEnum
-              ? "Failed to satisfy constraint: Member must satisfy enum value set: ["
-              : "Value at '" + position.at + "' failed to satisfy constraint: " + constraint;
-      add(position.at, embed.apply(value), problem, true);
-      return;
-    }
-    boolean shown =
-        !position.listed
-            && !(value instanceof List<?> list && !list.isEmpty())
-            && String.valueOf(value).length() <= Violations.SHOWN_MAX;
-    String what = position.listed ? "Member must satisfy constraint: " + texts(shape) : constraint;
-    String failed =
-        (shown ? "Value '" + value + "' at '" : "' at '")
-            + camel(position.own)
-            + "' failed to satisfy constraint: ";
-    boolean noName = shape.equals(TABLE) && value.equals("");
-    String pattern = noName ? "; " + failed + patternText("TableName") : "";
-    add(position.at, embed.apply(value), failed + what + pattern, false);
-  }
-
-  private boolean isReportedAlone(String at, String constraint, Object value) {
-    boolean search = operation.equals("Query") || operation.equals("Scan");
-    return isOfItems()
-        && ((at.endsWith("TableName") && value.equals(""))
-            || (search
-                && at.matches("Limit|Segment|TotalSegments|AttributesToGet")
-                && constraint.startsWith("Member must have"))
-            || (operation.matches("(Put|Update|Delete)Item")
-                && at.matches("ReturnValues|ConditionalOperator"))
-            || WITHOUT_VALUE.matcher(at).matches());
   }
 
   private boolean isOfItems() {
     return ITEM_OPERATION.matcher(operation).matches();
-  }
-
-  /// Converts a path to the camelCase used in messages. Map keys are unaffected, because they are
-  /// lower case in these requests.
-  private static String camel(String path) {
-    return Arrays.stream(path.split("\\.")).map(Json::lowerCamel).collect(Collectors.joining("."));
   }
 
   private void key(
@@ -255,11 +195,9 @@ public final class ModelCases {
             add(
                 position.at + " key",
                 embed.apply(entry((String) key, minimal(valueShape))),
-                "' at '"
-                    + camel(position.at)
-                    + "' failed to satisfy constraint: Map keys must satisfy constraint: "
-                    + (keyShape.equals(TABLE) ? TABLE_TEXTS : texts(keyShape)),
-                false));
+                keyShape.equals(TABLE)
+                    ? "Member must have length"
+                    : "Map keys must satisfy constraint: " + texts(keyShape)));
   }
 
   /// Returns a violating value for each constraint, keyed by the constraint's text.
@@ -368,7 +306,7 @@ public final class ModelCases {
           type(position, embed.apply("x"), "STRING_VALUE cannot be converted to Date");
       case "boolean" -> {
         type(position, embed.apply(1L), "NUMBER_VALUE cannot be converted to Boolean");
-        type(position, embed.apply("true"), "Unexpected token received from parser");
+        type(position, embed.apply("yes"), "Unexpected token received from parser");
         type(position, embed.apply(List.of()), NO_MESSAGE);
         type(position, embed.apply(Map.of()), structure);
       }
@@ -386,11 +324,11 @@ public final class ModelCases {
   }
 
   private void type(Position position, Object request, String problem) {
-    types.add(new Case(operation, position.at, (Map<?, ?>) request, problem, false));
+    types.add(new Case(operation, position.at, (Map<?, ?>) request, problem));
   }
 
-  private void add(String path, Object request, String problem, boolean alone) {
-    constraints.add(new Case(operation, path, (Map<?, ?>) request, problem, alone));
+  private void add(String path, Object request, String problem) {
+    constraints.add(new Case(operation, path, (Map<?, ?>) request, problem));
   }
 
   /// Returns the smallest valid structure, with one member set to the given value.

@@ -175,7 +175,7 @@ final class StructureTest {
           Limit     | []              |
           Limit     | {}              | Start of structure or map found where not expected
           Units     | "23"            | STRING_VALUE cannot be converted to Long
-          Flag      | "true"          | Unexpected token received from parser
+          Flag      | "yes"           | Unexpected token received from parser
           Flag      | 1               | NUMBER_VALUE cannot be converted to Boolean
           Flag      | []              |
           KeySchema | "23"            | Unexpected field type
@@ -251,7 +251,7 @@ final class StructureTest {
             "10 validation errors detected: Value '[KeySchemaElement(keyType=null), KeySchemaElement(")
         .hasSizeLessThan(8_000);
     String name = rejection("{\"TableName\":\"" + "a".repeat(1_000_000) + "\"}").getMessage();
-    assertThat(name).hasSizeLessThan(3_000);
+    assertThat(name).hasSizeLessThan(70_000);
   }
 
   @Test

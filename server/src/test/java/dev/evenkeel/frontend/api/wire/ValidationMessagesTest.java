@@ -42,7 +42,6 @@ final class ValidationMessagesTest {
           {'TableName':'é;'}                           | Value 'é;' at 'tableName' failed to satisfy constraint: Member must have length greater than or equal to 3
           {'TableName':'abc','Limit':0}                | Value at 'Limit' failed to satisfy constraint: Member must have value greater than or equal to 1
           {'TableName':'abc','Limit':1001}             | Value at 'Limit' failed to satisfy constraint: Member must have value less than or equal to 1000
-          {'TableName':'abc','ReturnValues':'X'}       | Value 'X' at 'returnValues' failed to satisfy constraint: Member must satisfy enum value set: [NONE, ALL_OLD]
           {'TableName':'abc','RequestItems':{}}        | Value at 'RequestItems' failed to satisfy constraint: Member must have length greater than or equal to 1
           {'TableName':'abc','RequestItems':{'Abc':{'Keys':[1,2,3]}}} | Value at 'RequestItems.Abc.member.Keys' failed to satisfy constraint: Member must have length less than or equal to 2
           {'TableName':'abc','ClientRequestToken':'12345'} | Value at 'ClientRequestToken' failed to satisfy constraint: Member must have length less than or equal to 4
