@@ -208,7 +208,7 @@ final class Copies {
             .formatted(table.name, copy);
     ClientResponse response = cluster.definite("RestoreTableToPointInTime", request);
     boolean isRejected =
-        !response.isOk() && !response.error().equals("TableAlreadyExistsException");
+        !response.isOk() && !Calls.outcome(response).equals("TableAlreadyExistsException");
     if (!all.exemptIf(isRejected, Exemption.FAILED_RESTORE, table.view, deletion)) {
       cluster.pending.add(() -> {
         Guarantee.HONEST.require(
