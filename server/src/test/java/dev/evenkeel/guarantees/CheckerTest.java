@@ -136,6 +136,19 @@ class CheckerTest {
   }
 
   @Test
+  void aTimeThatTheClocksShowedOnlyDuringDowntimeStandsForTheJumpOverIt() {
+    clock.set(10 * SECOND, 2 * HOUR);
+    clock.set(20 * SECOND, HOUR);
+    clock.set(30 * SECOND, 2 * HOUR);
+    clock.noteDowntime(new Period(19 * SECOND, 26 * SECOND));
+
+    assertThat(clock.when(HOUR + 24 * SECOND, 40 * SECOND))
+        .isEqualTo(new Period(9 * SECOND, 11 * SECOND));
+    assertThat(clock.when(HOUR + 28 * SECOND, 40 * SECOND))
+        .isEqualTo(new Period(27 * SECOND, 29 * SECOND));
+  }
+
+  @Test
   void regionsMustAgreeOnOneOfTheLastWrites() {
     write(east, "old", 1);
     write(west, "one", 10);

@@ -1,6 +1,7 @@
 package dev.evenkeel.guarantees;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -25,6 +26,9 @@ public final class RegionClock {
   /// The same for the right time.
   private final NavigableMap<Long, Long> rightOffsets = new TreeMap<>();
 
+  /// When no process of the region was running.
+  private final List<Period> downtimes = new ArrayList<>();
+
   public RegionClock(long offset) {
     offsets.put(0L, offset);
     rightOffsets.put(0L, offset);
@@ -44,6 +48,10 @@ public final class RegionClock {
 
   public void set(long now, long offset) {
     offsets.put(now, offset);
+  }
+
+  public void noteDowntime(Period period) {
+    downtimes.add(period);
   }
 
   public long shownAt(long time) {
@@ -75,23 +83,36 @@ public final class RegionClock {
 
   /// Returns the period that a reported time stands for. It begins when the clocks first showed
   /// that time, and ends when they last showed an earlier one.
+  ///
+  /// A region cannot know what its clocks showed while it was down. If it has only seen them jump
+  /// over that time, the time stands for the jump.
   public Period when(long reported, long now) {
-    return shown(reported, now)
-        .orElseThrow(
-            () -> Guarantee.EXACT.violation("no clock has shown the reported time", reported));
+    Period period =
+        shown(reported, now)
+            .orElseThrow(
+                () -> Guarantee.EXACT.violation("no clock has shown the reported time", reported));
+    boolean isUnseen =
+        downtimes.stream()
+            .anyMatch(down ->
+                down.from() <= period.from() + TOLERANCE && period.to() - TOLERANCE <= down.to());
+    return isUnseen ? jumpOver(reported, Long.MAX_VALUE).orElse(period) : period;
   }
 
   /// Like [#when], for a time that trails the clocks by up to `lag`. Just after a jump forward, no
   /// clock has shown that time, and it stands for the moment of the jump.
   public Period whenTrailing(long reported, long lag, long now) {
-    return shown(reported, now)
-        .or(() ->
-            steps()
-                .filter(step ->
-                    shownAt(step) - lag <= reported && hasSkipped(reported, new Period(step, step)))
-                .mapToObj(step -> new Period(step - TOLERANCE, step + TOLERANCE))
-                .findFirst())
-        .orElseGet(() -> when(reported, now));
+    return shown(reported, now).isEmpty()
+        ? jumpOver(reported, lag).orElseGet(() -> when(reported, now))
+        : when(reported, now);
+  }
+
+  /// Returns the moment of the first jump that has skipped a time, and has ended at most `lag`
+  /// later.
+  private Optional<Period> jumpOver(long shown, long lag) {
+    return steps()
+        .filter(step -> shownAt(step) - shown <= lag && hasSkipped(shown, new Period(step, step)))
+        .mapToObj(step -> new Period(step - TOLERANCE, step + TOLERANCE))
+        .findFirst();
   }
 
   private Optional<Period> shown(long reported, long now) {

@@ -14,6 +14,7 @@ import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.SimulatedClock;
+import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -44,6 +45,8 @@ final class Cluster {
 
   /// Stands for the day that expired data waits. It is longer than any clock stays wrong.
   static final Duration DELETION_WAIT = Duration.ofMinutes(1);
+
+  private static final long SAMPLE_MICROS = 50_000;
 
   final Deployment deployment;
   final ZonedRegion region;
@@ -76,6 +79,11 @@ final class Cluster {
 
   /// When a step of the clocks or a procedure has last been able to make a job fail.
   private long interruptedAt = Long.MIN_VALUE;
+
+  /// Since when no process has been running, or −1, as of the last sample.
+  private long downSince = -1;
+
+  private long nextSampleAt;
 
   /// An object store, the network path to it, and its keys.
   record ArchiveBucket(ObservedObjects store, UnreliableObjects link, KeyRotation.KeyFile keys) {
@@ -114,6 +122,7 @@ final class Cluster {
     this.housekeeping = new Housekeeping(this);
     this.settings = new SettingChanges(this);
     region.clockError(deployment.advancedMicros());
+    deployment.simulator.afterEachStep(this::watchDowntime);
     region.hasStartGuards = true;
     region.drawRebuildAfter();
     if (!deployment.plan.has(Part.QUICK_CHECKPOINTS)) {
@@ -135,6 +144,21 @@ final class Cluster {
                 deployment.plan.has(Part.SCRUB) ? deployment.any(List.of(30, 3_600)) : 0),
             64L << 20,
             Duration.ofMillis(200)));
+  }
+
+  private void watchDowntime() {
+    long now = deployment.now();
+    if (now < nextSampleAt) {
+      return;
+    }
+    nextSampleAt = now + SAMPLE_MICROS;
+    boolean wasDown = downSince >= 0;
+    if (region.machines().stream().noneMatch(SimulatedNode::isUp)) {
+      downSince = wasDown ? downSince : now;
+    } else if (wasDown) {
+      clock.noteDowntime(new Period(downSince, now - SAMPLE_MICROS));
+      downSince = -1;
+    }
   }
 
   private static ArchiveOptions archiveOptions(Duration interval) {

@@ -41,7 +41,6 @@ final class MutantRunner {
                 .formatted(
                     mutant,
                     check,
-                    
                     mutant.failure(),
                     found.isEmpty() ? "the check passed" : "found: " + found));
       }
@@ -70,8 +69,8 @@ final class MutantRunner {
       if (mutant.isExpected(found)) {
         requirePassesUnpatched(mutant, next);
         if (SAVES_SEEDS) {
-        Path file = TestSources.fileOf(suite);
-        Files.writeString(file, withSeed(Files.readString(file), mutant, seed));
+          Path file = TestSources.fileOf(suite);
+          Files.writeString(file, withSeed(Files.readString(file), mutant, seed));
         }
         return next;
       }

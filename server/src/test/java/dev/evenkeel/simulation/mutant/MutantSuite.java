@@ -14,7 +14,8 @@ import org.junit.jupiter.api.TestFactory;
 /// The mutants of one area. The name of a subclass ends in `BugsTest`.
 ///
 /// `-Dmutants.only=REGEX` selects mutants by name. If a seed no longer catches its mutant, the
-/// following ones are tried. With `-Dmutants.search=true`, the one that does is saved in the source.
+/// following ones are tried. With `-Dmutants.search=true`, the one that does is saved in the
+/// source.
 public abstract class MutantSuite {
   protected abstract List<Mutant> mutants();
 
