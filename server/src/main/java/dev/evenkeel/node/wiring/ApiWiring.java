@@ -70,7 +70,7 @@ record ApiWiring(Foundation base, Autoadmin autoadmin, Triggers triggers, Iam ia
         indexWait,
         base.startupState.version(),
         base.heap.cache(),
-        base.testing.isTestServer());
+        base.testing.tieOrder());
   }
 
   /// Adds the operations on items and streams, and wraps all operations.

@@ -14,6 +14,7 @@ import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.item.IndexWait;
 import dev.evenkeel.frontend.api.item.Interference;
+import dev.evenkeel.frontend.api.item.TieOrder;
 import dev.evenkeel.frontend.api.table.TableQuotas;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableWaiter;
@@ -56,8 +57,11 @@ final class TestWiring {
     }
   }
 
-  boolean isTestServer() {
-    return session != null || aws != null;
+  TieOrder tieOrder() {
+    if (aws != null) {
+      return TieOrder.HASHED;
+    }
+    return session != null ? TieOrder.REVERSED : TieOrder.STORED;
   }
 
   TableQuotas quotas() {

@@ -14,6 +14,7 @@ import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.item.ItemOperations;
 import dev.evenkeel.frontend.api.item.ItemService;
+import dev.evenkeel.frontend.api.item.TieOrder;
 import dev.evenkeel.frontend.api.scaling.ScalingOperations;
 import dev.evenkeel.frontend.api.statement.StatementOperations;
 import dev.evenkeel.frontend.api.stream.StreamOperations;
@@ -68,7 +69,7 @@ final class InputsTest {
             (table, index) -> null,
             tables.version,
             HeapCache.NONE,
-            false);
+            TieOrder.STORED);
     operations.addAll(
         ItemOperations.of(items, transactions.coordinator(), tables.environment.tasks()));
     operations.addAll(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param table null if the table has just been deleted
 /// @param partition the table partition key shared by the whole range, or null if there is none
 /// @param past what to read instead of the current state, or null
-/// @param hashesTies see [HashedTies]
+/// @param ties the order of index entries that have the same key
 public record AdmittedPage(
     RequestRouter router,
     TableAdmission admission,
@@ -32,11 +32,11 @@ public record AdmittedPage(
     boolean consistent,
     Interference.@Nullable PastState past,
     Interference interference,
-    boolean hashesTies) {
+    TieOrder ties) {
   /// See [RequestRouter#pageFromMemory].
   @Nullable Page fromMemory(PageRead read) {
     @Nullable Page page =
-        past != null || hashesTies
+        past != null || ties != TieOrder.STORED
             ? null
             : router.pageFromMemory(range.partitioning(), read, consistent);
     if (page != null && isShortened(read, page)) {
@@ -69,8 +69,8 @@ public record AdmittedPage(
   }
 
   private Page page(PageRead read, @Nullable BinaryItem startKey, BooleanSupplier abandoned) {
-    return hashesTies
-        ? new HashedTies(range, read, each -> storedPage(each, () -> false)).page(startKey)
+    return ties != TieOrder.STORED
+        ? new ReorderedTies(range, read, ties, each -> storedPage(each, () -> false)).page(startKey)
         : storedPage(read, abandoned);
   }
 

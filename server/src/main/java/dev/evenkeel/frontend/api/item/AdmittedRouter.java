@@ -36,16 +36,15 @@ public final class AdmittedRouter {
   private final Interference interference;
   private final Runnable countThrottled;
 
-  /// See [HashedTies].
-  private final boolean hashesTies;
+  private final TieOrder ties;
 
   AdmittedRouter(
       RequestRouter router,
       Catalogue catalogue,
       TableAdmission admission,
       Interference interference,
-      boolean hashesTies) {
-    this(router, catalogue, admission, interference, hashesTies, admission::throttledRequest);
+      TieOrder ties) {
+    this(router, catalogue, admission, interference, ties, admission::throttledRequest);
   }
 
   private AdmittedRouter(
@@ -53,9 +52,9 @@ public final class AdmittedRouter {
       Catalogue catalogue,
       TableAdmission admission,
       Interference interference,
-      boolean hashesTies,
+      TieOrder ties,
       Runnable countThrottled) {
-    this.hashesTies = hashesTies;
+    this.ties = ties;
     this.interference = interference;
     this.router = router;
     this.catalogue = catalogue;
@@ -64,7 +63,7 @@ public final class AdmittedRouter {
   }
 
   AdmittedRouter with(TableAdmission other, Interference faults) {
-    return new AdmittedRouter(router, catalogue, other, faults, hashesTies);
+    return new AdmittedRouter(router, catalogue, other, faults, ties);
   }
 
   /// Returns a router for one batch request. The batch counts as one throttled request, however
@@ -76,7 +75,7 @@ public final class AdmittedRouter {
         catalogue,
         admission,
         interference,
-        hashesTies,
+        ties,
         () -> {
           if (!counted.getAndSet(true)) {
             countThrottled.run();
@@ -317,7 +316,7 @@ public final class AdmittedRouter {
             consistent,
             past,
             interference,
-            hashesTies && range.indexName() != null);
+            range.indexName() == null ? TieOrder.STORED : ties);
     if (table != null) {
       long number = range.partitioning().table();
       ApiException rejection = admission.read(table, number, Capacity.readHalves(0, consistent));

@@ -35,7 +35,7 @@ public final class ItemService {
   private final ClusterVersion version;
   private final Interference interference;
 
-  /// @param hashesTies whether tied index entries are read in the order of a hash, as on AWS
+  /// @param ties the order of index entries that have the same key
   public ItemService(
       Catalogue catalogue,
       RequestRouter router,
@@ -43,11 +43,11 @@ public final class ItemService {
       IndexWait indexWait,
       ClusterVersion version,
       HeapCache cache,
-      boolean hashesTies) {
+      TieOrder ties) {
     this.version = version;
     this.catalogue = catalogue;
     this.admission = admission;
-    this.router = new AdmittedRouter(router, catalogue, admission, Interference.NONE, hashesTies);
+    this.router = new AdmittedRouter(router, catalogue, admission, Interference.NONE, ties);
     this.interference = Interference.NONE;
     this.indexWait = indexWait;
     this.expressions = new Expressions(cache);

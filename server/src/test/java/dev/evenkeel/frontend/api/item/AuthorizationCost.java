@@ -76,7 +76,7 @@ public final class AuthorizationCost {
                 (_, _) -> null,
                 new ClusterVersion(new InMemorySystemTable()),
                 environment.memory().heap().cache(),
-                false));
+                TieOrder.STORED));
   }
 
   public static void main(String[] args) throws Exception {

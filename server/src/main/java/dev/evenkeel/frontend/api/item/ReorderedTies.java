@@ -15,17 +15,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one page of an index, with tied entries in the order of a hash. Blocks.
-///
-/// Entries with the same index key are stored in the order of their table keys. AWS orders them by
-/// a hash of those keys, so a test that relies on the stored order would fail there. A test server
-/// therefore sorts each run of ties as it reads. A page that begins or ends inside a run reads that
-/// whole run, but keeps only the entries that it can return.
-final class HashedTies {
+/// Reads one page of an index, with its tied entries in a [TieOrder] other than the stored one.
+/// Blocks.
+final class ReorderedTies {
   private final SearchRange index;
   private final PageRead read;
+  private final TieOrder ties;
   private final Function<PageRead, Page> stored;
   private final List<KeyAttribute> tieBreakers;
+
+  /// The order of the ranks within a run.
   private final Comparator<byte[]> order;
 
   private final List<BinaryItem> items = new PageItems();
@@ -39,7 +38,8 @@ final class HashedTies {
   private @Nullable BinaryItem last;
 
   /// @param stored reads a page in the stored order
-  HashedTies(SearchRange index, PageRead read, Function<PageRead, Page> stored) {
+  ReorderedTies(SearchRange index, PageRead read, TieOrder ties, Function<PageRead, Page> stored) {
+    this.ties = ties;
     this.index = index;
     this.read = read;
     this.stored = stored;
@@ -47,8 +47,16 @@ final class HashedTies {
         index.keyAttributes().stream()
             .filter(key -> !index.orderingAttributes().contains(key))
             .toList();
+    this.order = direction(isRunDescending());
+  }
+
+  private static Comparator<byte[]> direction(boolean isDescending) {
     Comparator<byte[]> ascending = Arrays::compareUnsigned;
-    this.order = read.descending() ? ascending.reversed() : ascending;
+    return isDescending ? ascending.reversed() : ascending;
+  }
+
+  private boolean isRunDescending() {
+    return read.descending() != (ties == TieOrder.REVERSED);
   }
 
   /// @param startKey the entry after which the read's range begins, or null
@@ -59,24 +67,25 @@ final class HashedTies {
     StoredKeys.Range rest = read.range();
     if (startKey != null) {
       addRun(startKey, rank(startKey));
-      rest = beyond(rest, index.tiesOf(startKey));
+      rest = beyond(rest, index.tiesOf(startKey), read.descending());
     }
     while (!isFull() && Arrays.compareUnsigned(rest.from(), rest.to()) < 0) {
-      Page next = entries(rest, read.itemsMax() - evaluated);
+      Page next = entries(rest, read.descending(), read.itemsMax() - evaluated);
       @Nullable BinaryItem cut = next.last();
       addWholeRuns(next.items(), cut);
       if (cut == null) {
         break;
       }
       addRun(cut, null);
-      rest = beyond(rest, index.tiesOf(cut));
+      rest = beyond(rest, index.tiesOf(cut), read.descending());
     }
     return new Page(items, evaluated, bytes, fetchedBytes, isFull() ? last : null);
   }
 
   /// @param cut an entry of the last run if that run may be incomplete, otherwise null
   private void addWholeRuns(List<BinaryItem> entries, @Nullable BinaryItem cut) {
-    NavigableMap<byte[], NavigableMap<byte[], BinaryItem>> runs = new TreeMap<>(order);
+    NavigableMap<byte[], NavigableMap<byte[], BinaryItem>> runs =
+        new TreeMap<>(direction(read.descending()));
     for (BinaryItem entry : entries) {
       runs.computeIfAbsent(index.tiesOf(entry).from(), _ -> new TreeMap<>(order))
           .put(rank(entry), entry);
@@ -89,13 +98,30 @@ final class HashedTies {
 
   /// Adds the first entries of the run that contains `member`.
   ///
-  /// @param after the rank that the entries must follow, or null
+  /// @param after the rank of `member` if the entries must follow it, or null
   private void addRun(BinaryItem member, byte @Nullable [] after) {
+    if (ties == TieOrder.HASHED) {
+      addHashedRun(member, after);
+      return;
+    }
+    boolean isDescending = isRunDescending();
+    StoredKeys.Range run = index.tiesOf(member);
+    StoredKeys.@Nullable Range rest = after == null ? run : beyond(run, only(member), isDescending);
+    while (rest != null && !isFull()) {
+      Page next = entries(rest, isDescending, read.itemsMax() - evaluated);
+      next.items().forEach(this::add);
+      @Nullable BinaryItem cut = next.last();
+      rest = cut == null ? null : beyond(rest, only(cut), isDescending);
+    }
+  }
+
+  /// Reads the whole run, but keeps only the entries that the page can return.
+  private void addHashedRun(BinaryItem member, byte @Nullable [] after) {
     NavigableMap<byte[], BinaryItem> first = new TreeMap<>(order);
     long weight = 0;
     StoredKeys.@Nullable Range rest = index.tiesOf(member);
     while (rest != null && !isFull()) {
-      Page next = entries(rest, Integer.MAX_VALUE);
+      Page next = entries(rest, read.descending(), Integer.MAX_VALUE);
       for (BinaryItem entry : next.items()) {
         byte[] rank = rank(entry);
         if (after == null || order.compare(rank, after) > 0) {
@@ -109,7 +135,7 @@ final class HashedTies {
         weight -= first.pollLastEntry().getValue().weight();
       }
       @Nullable BinaryItem cut = next.last();
-      rest = cut == null ? null : beyond(rest, only(cut));
+      rest = cut == null ? null : beyond(rest, only(cut), read.descending());
     }
     first.values().forEach(this::add);
   }
@@ -143,13 +169,18 @@ final class HashedTies {
     return evaluated >= read.itemsMax() || held >= read.bytesMax();
   }
 
-  private Page entries(StoredKeys.Range range, int countMax) {
-    return stored.apply(
-        new PageRead(range, read.descending(), countMax, read.bytesMax(), null, null));
+  private Page entries(StoredKeys.Range range, boolean isDescending, int countMax) {
+    if (Arrays.compareUnsigned(range.from(), range.to()) >= 0) {
+      return new Page(List.of(), 0, 0, 0, null);
+    }
+    return stored.apply(new PageRead(range, isDescending, countMax, read.bytesMax(), null, null));
   }
 
-  /// Ranks an entry as a Scan orders partition keys with the same values.
   private byte[] rank(BinaryItem entry) {
+    if (ties == TieOrder.REVERSED) {
+      return only(entry).from();
+    }
+    // A Scan orders partition keys with the same values in this way.
     return StoredKeys.collection(
             0,
             tieBreakers.stream().map(key -> Objects.requireNonNull(entry.get(key.name()))).toList())
@@ -161,9 +192,10 @@ final class HashedTies {
     return new StoredKeys.Range(key, StoredKeys.successor(key));
   }
 
-  /// Returns the part of a range that follows `passed` in the direction of the read.
-  private StoredKeys.Range beyond(StoredKeys.Range range, StoredKeys.Range passed) {
-    return read.descending()
+  /// Returns the part of a range that follows `passed` in a direction.
+  private static StoredKeys.Range beyond(
+      StoredKeys.Range range, StoredKeys.Range passed, boolean isDescending) {
+    return isDescending
         ? new StoredKeys.Range(range.from(), passed.from())
         : new StoredKeys.Range(passed.to(), range.to());
   }

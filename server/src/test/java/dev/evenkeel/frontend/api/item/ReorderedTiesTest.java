@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HashedTiesTest {
+class ReorderedTiesTest {
   private static final GlobalRange INDEX =
       new GlobalRange(
           new GlobalIndex(
@@ -38,8 +38,10 @@ class HashedTiesTest {
 
   private final NavigableMap<byte[], BinaryItem> stored = new TreeMap<>(Arrays::compareUnsigned);
 
+  private int entriesRead;
+
   /// Stores runs of 1, 3, 5, 7, 9 and 11 ties.
-  HashedTiesTest() {
+  ReorderedTiesTest() {
     for (int i = 0; i < 36; i++) {
       Map<String, AttributeValue> entry =
           Map.of(
@@ -57,9 +59,10 @@ class HashedTiesTest {
     return new KeyAttribute(name, AttributeValue.Type.S);
   }
 
-  @Test
-  void changesOnlyTheOrderOfTies() {
-    List<BinaryItem> read = walk(false, Integer.MAX_VALUE, Long.MAX_VALUE);
+  @ParameterizedTest
+  @CsvSource({"REVERSED", "HASHED"})
+  void changesOnlyTheOrderOfTies(TieOrder ties) {
+    List<BinaryItem> read = walk(ties, false, Integer.MAX_VALUE, Long.MAX_VALUE);
     assertThat(read)
         .containsExactlyInAnyOrderElementsOf(stored.values())
         .isNotEqualTo(List.copyOf(stored.values()));
@@ -69,19 +72,30 @@ class HashedTiesTest {
   @ParameterizedTest
   @CsvSource({"1, 9999", "2, 9999", "4, 9999", "9, 9999", "36, 9999", "99, 1", "99, 30", "5, 30"})
   void orderDoesNotDependOnPageSize(int limit, long bytes) {
-    List<BinaryItem> whole = walk(false, Integer.MAX_VALUE, Long.MAX_VALUE);
-    assertThat(walk(false, limit, bytes)).isEqualTo(whole);
-    assertThat(walk(true, limit, bytes)).isEqualTo(whole.reversed());
+    for (TieOrder ties : List.of(TieOrder.REVERSED, TieOrder.HASHED)) {
+      List<BinaryItem> whole = walk(ties, false, Integer.MAX_VALUE, Long.MAX_VALUE);
+      assertThat(walk(ties, false, limit, bytes)).isEqualTo(whole);
+      assertThat(walk(ties, true, limit, bytes)).isEqualTo(whole.reversed());
+    }
   }
 
-  private List<BinaryItem> walk(boolean descending, int limit, long bytes) {
+  @Test
+  void reversedPagesReadEachEntryAtMostTwice() {
+    walk(TieOrder.REVERSED, false, 1, Long.MAX_VALUE);
+    assertThat(entriesRead).isLessThanOrEqualTo(2 * stored.size());
+  }
+
+  private List<BinaryItem> walk(TieOrder ties, boolean descending, int limit, long bytes) {
     List<BinaryItem> all = new ArrayList<>();
     @Nullable BinaryItem last = null;
     do {
       StoredKeys.Range range = last == null ? INDEX.of(ALL) : INDEX.after(last, ALL, descending);
       Page page =
-          new HashedTies(
-                  INDEX, new PageRead(range, descending, limit, bytes, null, null), this::read)
+          new ReorderedTies(
+                  INDEX,
+                  new PageRead(range, descending, limit, bytes, null, null),
+                  ties,
+                  this::read)
               .page(last);
       assertThat(page.items()).hasSizeLessThanOrEqualTo(limit);
       all.addAll(page.items());
@@ -97,6 +111,7 @@ class HashedTiesTest {
     long bytes = 0;
     for (BinaryItem entry : (read.descending() ? range.descendingMap() : range).values()) {
       items.add(entry);
+      entriesRead++;
       bytes += entry.size();
       if (items.size() == read.itemsMax() || bytes >= read.bytesMax()) {
         return new Page(items, items.size(), bytes, 0, entry);
