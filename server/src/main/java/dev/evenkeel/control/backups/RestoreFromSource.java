@@ -74,6 +74,11 @@ public record RestoreFromSource(
   private static final Member<Boolean> DRY = INPUT.optional("DryRun", Shape.bool());
   private static final Structure SHAPE = INPUT.build();
 
+  /// The latest catalogue of a timeline.
+  ///
+  /// @param recency its time, starting with "as of"
+  private record Catalogued(SystemTableSnapshot newest, String timeline, String recency) {}
+
   /// @param record creates the temporary backup, given its ID
   private record Restore(
       Function<String, Backup> record, String backupArn, long millis, String description) {}
@@ -113,17 +118,23 @@ public record RestoreFromSource(
           choose(archives.inSource(request.need(SOURCE)), wanted.isEmpty() ? own : wanted);
       try (ForeignRegion source = archives.openForeign(timeline)) {
         // An archive in the data directory has no catalogue.
+        boolean isOwn = plainId(timeline).equals(own);
         SystemTableSnapshot newest =
-            plainId(timeline).equals(own) ? new SystemTableSnapshot(system.all()) : source.newest();
+            isOwn ? new SystemTableSnapshot(system.all()) : source.newest();
+        // An incomplete copy may have later tables and backups, which its catalogue does not list.
+        String recency =
+            isOwn
+                ? "as of " + instant(time.wallMillis())
+                : source.catalogueReach(MICROS_MAX).describe();
+        Catalogued listed = new Catalogued(newest, timeline.id(), recency);
         List<String> names = List.copyOf(tables.keySet());
         if (names.isEmpty()) {
-          return Response.ok(
-              message(describe(source, newest) + "\nlisted " + recency(source), source));
+          return Response.ok(message(describe(source, newest) + "\nlisted " + recency, source));
         }
         List<Restore> restores =
             request.has(BACKUP)
-                ? fromBackups(source, newest, timeline.id(), names, request.need(BACKUP))
-                : fromLogs(source, newest, timeline.id(), names, request.get(AT));
+                ? fromBackups(source, listed, names, request.need(BACKUP))
+                : fromLogs(source, listed, names, request.get(AT));
         @Nullable Long seconds = request.has(BACKUP) ? null : restores.getFirst().millis / 1_000;
         RestoreReport report =
             new RestoreReport(seconds, List.copyOf(tables.values()), Map.of(), false, false, null);
@@ -232,11 +243,6 @@ public record RestoreFromSource(
         + ")";
   }
 
-  /// An incomplete copy may have later tables and backups, which its catalogue does not list.
-  private static String recency(ForeignRegion source) throws IOException {
-    return source.catalogueReach(MICROS_MAX).describe();
-  }
-
   /// Returns the latest first.
   private static List<Backup> available(SystemTableSnapshot catalogue) {
     return new BackupStore(catalogue)
@@ -246,14 +252,10 @@ public record RestoreFromSource(
   }
 
   private List<Restore> fromBackups(
-      ForeignRegion source,
-      SystemTableSnapshot newest,
-      String timeline,
-      List<String> names,
-      String wanted)
+      ForeignRegion source, Catalogued listed, List<String> names, String wanted)
       throws IOException {
-    List<Backup> all = available(newest);
-    String recency = recency(source);
+    List<Backup> all = available(listed.newest);
+    String recency = listed.recency;
     List<Restore> restores = new ArrayList<>();
     for (String name : names) {
       Backup backup =
@@ -284,7 +286,7 @@ public record RestoreFromSource(
       }
       restores.add(
           new Restore(
-              id -> backup.borrowed(timeline, id, time.wallMillis()),
+              id -> backup.borrowed(listed.timeline, id, time.wallMillis()),
               backup.arn(),
               time.wallMillis(),
               "from " + describe(backup) + (isUnique ? "" : ", the latest " + recency)));
@@ -293,11 +295,7 @@ public record RestoreFromSource(
   }
 
   private List<Restore> fromLogs(
-      ForeignRegion source,
-      SystemTableSnapshot newest,
-      String timeline,
-      List<String> names,
-      @Nullable Long atMillis)
+      ForeignRegion source, Catalogued listed, List<String> names, @Nullable Long atMillis)
       throws IOException {
     long wanted =
         Math.clamp(
@@ -306,7 +304,7 @@ public record RestoreFromSource(
             MICROS_MAX);
     Optional<SystemTableSnapshot> earlier =
         atMillis == null ? Optional.empty() : source.catalogueAt(wanted);
-    List<Table> known = earlier.orElse(newest).tables();
+    List<Table> known = earlier.orElse(listed.newest).tables();
     List<Table> tables = new ArrayList<>();
     for (String name : names) {
       Optional<Table> table =
@@ -320,11 +318,11 @@ public record RestoreFromSource(
                 + " "
                 + (earlier.isPresent()
                     ? "at that time"
-                    : recency(source) + "; omit the tables to list what it has"));
+                    : listed.recency + "; omit the tables to list what it has"));
       }
       tables.add(table.get());
     }
-    Partitioning ledger = LedgerBootstrap.decide(newest, 1);
+    Partitioning ledger = LedgerBootstrap.decide(listed.newest, 1);
     ForeignRegion.Reach reach = source.reach(tables, ledger, wanted);
     if (reach.micros() == 0 || (atMillis != null && reach.micros() < wanted)) {
       throw new IOException("it is missing " + reach.missing() + advice(reach, atMillis != null));
@@ -351,7 +349,7 @@ public record RestoreFromSource(
           new Restore(
               id ->
                   Backup.asOf(
-                      Backup.Moment.of(timeline, ledger, reach.micros()),
+                      Backup.Moment.of(listed.timeline, ledger, reach.micros()),
                       id,
                       table,
                       time.wallMillis()),

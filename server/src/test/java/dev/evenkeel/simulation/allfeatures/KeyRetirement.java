@@ -84,7 +84,7 @@ final class KeyRetirement {
         Guarantee.JOBS_END.require(
             !isLast || !Set.of(timeline).containsAll(places),
             "expired history keeps a key from retiring:",
-            e.getMessage());
+            e);
       }
     } catch (IOException e) {
       throw new AssertionError(e);

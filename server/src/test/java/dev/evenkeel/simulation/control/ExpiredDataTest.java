@@ -149,6 +149,8 @@ class ExpiredDataTest {
   }
 
   private void requireRestorable(String target, long seconds) {
+    assertThat(calls.ok("RestoreFromSource", "{'Source':'self'}").body())
+        .doesNotContain("log of the catalogue");
     assertThat(restoreFromSelf(target, seconds).body()).contains("restoring orders");
     calls.awaitActive(target);
     assertThat(calls.scan(target)).containsExactly("a");
