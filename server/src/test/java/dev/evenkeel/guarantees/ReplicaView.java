@@ -97,6 +97,14 @@ public final class ReplicaView {
         .forEach(each -> each.transaction = List.of());
   }
 
+  /// Whether a write of an item was sent here in a period, and its outcome is unknown.
+  public boolean hasUnknownWrite(String key, Period period) {
+    return dataset.writes(key).stream()
+        .filter(
+            each -> each.origin == this && !each.isRejected && each.acknowledged == Period.NEVER)
+        .anyMatch(each -> period.from() <= each.sent && each.sent <= period.to());
+  }
+
   boolean isLost() {
     return isLost;
   }

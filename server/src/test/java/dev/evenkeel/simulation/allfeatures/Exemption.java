@@ -50,6 +50,10 @@ enum Exemption {
   /// After a wrong clock, a global replica that was put back or recovered needs a repair.
   FAULT_REPAIR_AFTER_WRONG_CLOCK,
 
+  /// A write that was in progress when a recovery was undone can stay in one region, until the
+  /// operator repairs that finding.
+  FAULT_WRITE_ACROSS_UNDO,
+
   /// A copy disables its triggers and destinations again when its archive shows that it is one.
   FAULT_COPY_DETECTED_LATE
 }

@@ -4,6 +4,9 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.engine.rpc.ClusterId;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.global.Site;
@@ -32,6 +35,7 @@ final class MistakenRecovery {
                 .filter(node ->
                     node.storage() != null && node.storage().replica(SystemPartition.ID) != null)
                 .toList());
+    long start = all.now();
     cutOff.stop();
     ClusterId original = ClusterId.parse(cutOff.savedCluster().id());
     SimulatedRecovery recovery = new SimulatedRecovery(cluster.calls, List.of(cutOff));
@@ -50,6 +54,7 @@ final class MistakenRecovery {
       all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
       cluster.global().view.lose();
     }
+    Period mistake = all.since(start);
     recovery.undo(original);
     if (needsRepair) {
       cluster.repairFromPeer();
@@ -61,6 +66,26 @@ final class MistakenRecovery {
     }
     cluster.tables.values().forEach(CheckedTable::resume);
     cluster.admin.awaitHealthy();
-    all.checkConvergence();
+    checkConvergence(cluster, mistake);
+  }
+
+  private static void checkConvergence(Cluster cluster, Period mistake) {
+    Deployment all = cluster.deployment;
+    all.count(Exemption.FAULT_WRITE_ACROSS_UNDO);
+    try {
+      all.checkConvergence();
+    } catch (Guarantee.Violation e) {
+      ReplicaView view = cluster.global().view;
+      List<String> found = cluster.calls.ok("DescribeReplicas", Site.NAMED).strings("p");
+      if (e.guarantee != Guarantee.CONVERGENT
+          || found.isEmpty()
+          || !found.stream().allMatch(key -> view.hasUnknownWrite(key, mistake))) {
+        throw e;
+      }
+      all.exempt(Exemption.FAULT_WRITE_ACROSS_UNDO, view, mistake);
+      cluster.calls.ok(
+          "RepairReplicas", "{'TableName':'global','From':'%s'}".formatted(cluster.name()));
+      all.checkConvergence();
+    }
   }
 }
