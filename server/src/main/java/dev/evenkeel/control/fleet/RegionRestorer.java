@@ -164,17 +164,19 @@ public final class RegionRestorer {
             + settings(newest)
             + renaming(system.tables().getFirst())
             + warnings.stream().map(each -> "; " + each).collect(Collectors.joining());
+    return new Fleet.Plan(0, summary, report(state, names, skipped, problems));
+  }
+
+  private static RestoreReport report(
+      RegionState state, List<String> names, Map<String, String> skipped, List<String> problems) {
     @Nullable Long micros = state.micros();
-    return new Fleet.Plan(
-        0,
-        summary,
-        new RestoreReport(
-            micros == null ? null : TimeUnit.MICROSECONDS.toSeconds(micros),
-            names,
-            skipped,
-            state.isTimeDoubtful(),
-            !state.isCutProven(),
-            problems.isEmpty() ? null : problems));
+    return new RestoreReport(
+        micros == null ? null : TimeUnit.MICROSECONDS.toSeconds(micros),
+        names,
+        skipped,
+        state.isTimeDoubtful(),
+        !state.isCutProven(),
+        problems.isEmpty() ? null : problems);
   }
 
   private static String describe(Map<String, String> skipped) {
