@@ -192,8 +192,7 @@ public final class PartitionRebuilder {
     long group = rebuild.state().partition().group();
     GroupRebuild.Stop stop = rebuild.replay(micros, lastSlot(group));
     if (stop == GroupRebuild.Stop.END_OF_LOG
-        && (cut != null
-            || reader.coverage().provenQuietUntil(group, rebuild.state().appliedSlot()) < micros)) {
+        && (cut != null || !isComplete(group, rebuild.state().appliedSlot()))) {
       throw rebuild.missingLog();
     }
     if (stop == GroupRebuild.Stop.LATER_COMMIT && cut == null) {
@@ -202,6 +201,18 @@ public final class PartitionRebuilder {
         throw new IOException(clockError);
       }
     }
+  }
+
+  /// Whether a group has committed nothing between a slot and the target time.
+  ///
+  /// A child's first snapshot has the time of its parent's last commit, so it can be chosen for a
+  /// time before the split. If it is damaged, the child is rebuilt through that split, and may have
+  /// neither a later commit nor a watermark. The time of the split is then the proof.
+  private boolean isComplete(long group, long slot) throws IOException {
+    return reader.coverage().provenQuietUntil(group, slot) >= micros
+        || LogEnd.of(reader, table, baseMicros).stream()
+            .filter(end -> end.group() == group && end.slot() == slot && end.snapshots().isEmpty())
+            .anyMatch(end -> end.parent() != null && end.parent().commitMicros() > micros);
   }
 
   private void take(GroupRebuild rebuild, Predicate<Partition> wanted, Visitor visitor)
