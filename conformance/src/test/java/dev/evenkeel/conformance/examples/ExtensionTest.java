@@ -125,7 +125,8 @@ class ExtensionTest {
       server.reset();
       assertThat(client.scan(scan -> scan.tableName("places")).items()).containsExactly(key);
       assertThat(fault.strikes()).isEqualTo(1);
-      assertThat(server.requests()).extracting(Request::readUnits).containsExactly(0.0, 0.5);
+      // As on AWS, the scan pays for four partitions.
+      assertThat(server.requests()).extracting(Request::readUnits).containsExactly(0.0, 2.0);
       assertThat(server.database("other", "local").requests()).isEmpty();
 
       Sweep sweep =
