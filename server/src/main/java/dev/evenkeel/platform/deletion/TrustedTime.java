@@ -222,7 +222,8 @@ public final class TrustedTime implements Clock {
     try {
       long at = monotonicMicros();
       long shown = wall.wallMicros();
-      long elapsed = at - readAtMicros;
+      // A negative wait could not be read from the file again, and the trusted time would be lost.
+      long elapsed = Math.max(0, at - readAtMicros);
       long step = shown - wallMicros - elapsed;
       readAtMicros = at;
       wallMicros = shown;

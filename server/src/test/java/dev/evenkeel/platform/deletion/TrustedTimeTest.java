@@ -5,6 +5,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.SteppedClock;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -183,5 +184,27 @@ class TrustedTimeTest {
       run(ofMinutes(1));
       assertThat(time.hasLasted(before, AGE)).isTrue();
     }
+  }
+
+  @Test
+  void aMonotonicClockThatStepsBackLeavesNoNegativeWait() {
+    long[] nanos = {1_000_000};
+    TrustedTime stepping =
+        new TrustedTime(
+            new Clock() {
+              @Override
+              public long wallMicros() {
+                return 1_000_000_000;
+              }
+
+              @Override
+              public long monotonicNanos() {
+                return nanos[0];
+              }
+            });
+    stepping.state();
+    nanos[0] -= 29_000;
+
+    assertThat(stepping.state().waitedMicros()).isZero();
   }
 }
