@@ -42,6 +42,9 @@ public final class TrustedTime implements Clock {
   /// Null while the node has no time of its own. It then trusts the wall clock.
   private @Nullable State state;
 
+  /// Whether the state is only a guess; see [#presume].
+  private boolean isPresumed;
+
   private long readAtMicros;
   private long wallMicros;
 
@@ -115,15 +118,29 @@ public final class TrustedTime implements Clock {
     var _ = change(_ -> stored.advanced(0, wallMicros));
   }
 
+  /// Starts from a time that a wrong clock may have shown. Peers would adopt that error, so the
+  /// node reports nothing until [#state] is called, and the first report of a peer replaces the
+  /// time.
+  public void presume(long micros) {
+    var _ =
+        change(_ -> {
+          isPresumed = true;
+          return State.at(micros).advanced(0, wallMicros);
+        });
+  }
+
   /// Returns the state to store. A node without a time of its own takes the wall clock's, so call
   /// this only once the peers have had the chance to report theirs.
   public State state() {
-    return change(known -> known == null ? State.at(wallMicros) : known);
+    return change(known -> {
+      isPresumed = false;
+      return known == null ? State.at(wallMicros) : known;
+    });
   }
 
   /// Returns the time to report to peers, or 0 if the node has none.
   public long reportedMicros() {
-    return now(() -> state == null ? 0 : state.ownMicros);
+    return now(() -> state == null || isPresumed ? 0 : state.ownMicros);
   }
 
   /// @param micros a peer's [#reportedMicros]
@@ -138,7 +155,9 @@ public final class TrustedTime implements Clock {
     var _ =
         change(known -> {
           long own = Math.min(micros, wallMicros);
-          return known == null
+          boolean isGuess = isPresumed;
+          isPresumed = false;
+          return known == null || isGuess
               ? State.at(own)
               : new State(
                   Math.max(known.ownMicros, own), known.candidateMicros, known.waitedMicros);

@@ -39,8 +39,10 @@ public final class TrustedTimeFile {
   /// @param newestCommitMicros 0 if the node has no data
   static void load(Disk disk, long newestCommitMicros, TrustedTime time) throws IOException {
     TrustedTime.@Nullable State stored = parse(disk.readText(NAME));
-    if (stored != null || newestCommitMicros > 0) {
-      time.resume(stored == null ? TrustedTime.State.at(newestCommitMicros) : stored);
+    if (stored != null) {
+      time.resume(stored);
+    } else if (newestCommitMicros > 0) {
+      time.presume(newestCommitMicros);
     }
   }
 

@@ -47,6 +47,19 @@ class TrustedTimeTest {
   }
 
   @Test
+  void aTimeThatIsOnlyPresumedYieldsToAPeerAndIsNotReported() {
+    long right = time.reportedMicros();
+    clock.jump(ofDays(40));
+    time = new TrustedTime(clock);
+    time.presume(clock.wallMicros());
+    assertThat(time.reportedMicros()).isZero();
+
+    time.onPeerReport(right);
+    assertThat(lag()).isEqualTo(ofDays(40));
+    assertThat(time.reportedMicros()).isEqualTo(right);
+  }
+
+  @Test
   void aJumpIsTrustedAfterADay() {
     run(ofHours(23));
     assertThat(jump(ofDays(40))).isEqualTo(ofDays(40));
