@@ -62,6 +62,10 @@ public final class GroupRecovery implements LogReplay {
     /// The ballots of the log's entries above `proven`, by slot.
     private final NavigableMap<Long, Ballot> unproven = new TreeMap<>();
 
+    /// The highest slot that was known to be chosen at the time of a promise. The log's earlier
+    /// records have the chosen values up to that slot, but may not reach it.
+    private long chosenAtPromise;
+
     /// The promise in the store. No entry with a higher ballot has been applied.
     private Ballot applied = Ballot.NONE;
 
@@ -130,7 +134,11 @@ public final class GroupRecovery implements LogReplay {
     group.hasRecords = true;
     Partition partition = LogRecords.partition(number, kind, payload);
     switch (LogRecords.decode(payload)) {
-      case AcceptorRecord.Promised(var promised) -> promise(group, promised);
+      case AcceptorRecord.Promised(var promised) -> {
+        promise(group, promised);
+        // A promise is logged under the first slot that was not known to be chosen.
+        group.chosenAtPromise = slot - 1;
+      }
       case AcceptorRecord.Based(var base, var configuration) ->
           base(group, partition, base, configuration);
       case AcceptorRecord.Accepted(var entry, var chosen) -> accept(number, group, entry, chosen);
@@ -236,6 +244,7 @@ public final class GroupRecovery implements LogReplay {
     group.applied = stored.promised();
     group.chosen = start(stored);
     group.proven = 0;
+    group.chosenAtPromise = 0;
     group.oldest = 0;
     group.missing = 0;
     group.unproven.clear();
@@ -425,13 +434,16 @@ public final class GroupRecovery implements LogReplay {
   }
 
   /// Whether the log may hold a stale value for an applied slot. Only a value accepted in the
-  /// ballot that chose the slot, or in a higher one, is certain to be the chosen value.
+  /// ballot that chose the slot, or in a higher one, is certain to be the chosen value. So is one
+  /// that was known to be chosen when the replica promised a later ballot. Without that, a power
+  /// failure during an election would cost the log, and the archive its latest entries.
   private static boolean isSuspect(Group group) {
     ReplicaState state = group.state;
     return state != null
         && state.isServing()
-        && group.unproven.headMap(state.appliedSlot(), true).values().stream()
-            .anyMatch(ballot -> ballot.isBelow(group.applied));
+        && group.unproven.headMap(state.appliedSlot(), true).entrySet().stream()
+            .anyMatch(each ->
+                each.getKey() > group.chosenAtPromise && each.getValue().isBelow(group.applied));
   }
 
   /// If two replicas hold the same items, the one with the larger partition was dropped before the

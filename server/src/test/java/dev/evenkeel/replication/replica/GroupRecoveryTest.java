@@ -26,6 +26,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests recovery, including that of split partitions, when a crash has reverted the store but not
 /// the log.
@@ -127,7 +129,7 @@ class GroupRecoveryTest {
     return recovered(records).truncated();
   }
 
-  private void apply(Entry entry) throws IOException {
+  private void apply(Entry... entries) throws IOException {
     Applier applier =
         new Applier(
             store,
@@ -137,7 +139,7 @@ class GroupRecoveryTest {
             _ -> {},
             new TimeCuts(),
             _ -> {});
-    applier.choose(entry);
+    List.of(entries).forEach(applier::choose);
     applier.apply();
   }
 
@@ -189,6 +191,22 @@ class GroupRecoveryTest {
     apply(entry);
 
     assertThat(truncated(new AcceptorRecord.Accepted(entry, 0))).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2", "2, 0"})
+  void anEntryThatWasChosenBeforeAnElectionIsKept(long firstOpenSlot, long truncated)
+      throws IOException {
+    Ballot later = new Ballot(2, 2);
+    Entry first = new Entry(1, BALLOT, new Value.Noop());
+    Entry second = new Entry(2, later, new Value.Noop());
+    apply(first, second);
+
+    GroupRecovery recovery = GroupRecovery.of(store);
+    read(recovery, PARENT, LogRecords.encode(new AcceptorRecord.Accepted(first, 0), 0));
+    read(recovery, PARENT, LogRecords.encode(new AcceptorRecord.Promised(later), firstOpenSlot));
+    read(recovery, PARENT, LogRecords.encode(new AcceptorRecord.Accepted(second, 0), 0));
+    assertThat(recovery.finish(SELF).getFirst().recovered().truncated()).isEqualTo(truncated);
   }
 
   @Test
