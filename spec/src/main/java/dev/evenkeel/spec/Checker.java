@@ -37,6 +37,14 @@ final class Checker {
               "ReadIsWhole"),
           "Eventual",
           List.of("Converges", "NeverBack", "ExpiryLosesToWrites", "NoFalseAlarm"),
+          "Epochs",
+          List.of(
+              "OneMeaning",
+              "OneHistory",
+              "NobodyMisled",
+              "CopyIsSilent",
+              "NothingForgotten",
+              "NoSilentLoss"),
           "Split",
           List.of(
               "Agreement",
