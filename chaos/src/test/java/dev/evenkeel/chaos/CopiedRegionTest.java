@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,8 +26,7 @@ class CopiedRegionTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   @Test
-  void aCloneChangesNothingAndACopyThatIsPutBackIsRefilled(@TempDir Path directory)
-      throws Exception {
+  void aCloneChangesNothingAndACopyThatIsPutBackRejoins(@TempDir Path directory) throws Exception {
     try (SecureCluster east = new SecureCluster(directory, "east");
         SecureCluster west = new SecureCluster(directory, "west")) {
       east.startPairedWith(west, east.port(0), west.port(0));
@@ -38,11 +38,9 @@ class CopiedRegionTest {
       SecureCluster copy = east.cloneTo(directory.resolve("copy"));
 
       try (SecureCluster clone = east.cloneTo(directory.resolve("clone"))) {
-        start(clone);
+        assertThat(fork(clone, "--clone")).contains("become regional: orders");
         call(clone.client(0), "DeleteItem", "'Key':{'id':{'S':'kept'}}");
-        assertThat(clone.attempt("replicas", "remove", "orders", "west").output())
-            .contains("is not a clone");
-        clone.run("replicas", "remove-lost", "west", "--yes");
+        clone.call(0, "DeleteTable", "'TableName':'orders'");
       }
       assertThat(keys(west)).containsOnly("kept", "deleted");
 
@@ -57,14 +55,17 @@ class CopiedRegionTest {
       awaitKeys(east, west, expected);
       east.stop();
       east.putBack(copy);
-      start(east);
+      assertThat(fork(east)).contains("replicas rejoin");
+      assertThat(
+              east.run("replicas", "rejoin", "orders", "--output", directory.toString(), "--yes"))
+          .contains("0 unsent items");
       put(east.client(0), "after");
       expected.add("after");
 
       awaitKeys(east, west, expected);
       Await.until(
           LIMIT,
-          "the end of the refill",
+          "a clean verification",
           () -> east.attempt("replicas", "verify", "orders").status() == 0);
       assertThat(east.run("replicas", "repair", "orders", "--from", "west", "--yes"))
           .contains("rewrote 0 items");
@@ -74,6 +75,20 @@ class CopiedRegionTest {
   private static void start(SecureCluster cluster) throws Exception {
     cluster.launch();
     cluster.run("status", "--wait");
+  }
+
+  /// Starts a copy, and returns the output of the command that lets it continue.
+  private static String fork(SecureCluster cluster, String... options) throws Exception {
+    cluster.launch();
+    String data = cluster.home(0).resolve("data").toString();
+    Await.until(
+        LIMIT, "the notice", () -> cluster.attempt("fork", "--data-dir", data).status() == 0);
+    String output =
+        cluster.run(
+            Stream.concat(Stream.of("fork", "--data-dir", data, "--yes"), Stream.of(options))
+                .toArray(String[]::new));
+    cluster.run("status", "--wait");
+    return output;
   }
 
   private static void awaitKeys(SecureCluster east, SecureCluster west, Set<String> expected)

@@ -8,11 +8,11 @@ import dev.evenkeel.config.SecuritySettings;
 import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.TestSettings;
+import dev.evenkeel.control.epoch.EpochOptions;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.testing.TestSession;
-import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.monitoring.AlarmReceivers;
@@ -40,6 +40,7 @@ import dev.evenkeel.node.wiring.AccessWiring;
 import dev.evenkeel.node.wiring.ArchiveWiring;
 import dev.evenkeel.node.wiring.Buckets;
 import dev.evenkeel.node.wiring.Database;
+import dev.evenkeel.node.wiring.EpochWiring;
 import dev.evenkeel.node.wiring.GlobalWiring;
 import dev.evenkeel.node.wiring.LiveSettings;
 import dev.evenkeel.node.wiring.MonitoringWiring;
@@ -235,7 +236,7 @@ final class Node implements LocalRegions.Node {
     // A cluster member may wait a long time for a quorum and must pass liveness probes meanwhile. A
     // single process opens its port last, because scripts wait for the port.
     if (member != null) {
-      port.openStarting(access.starting(accessKeys, topology, diagnostics), telemetry);
+      port.openStarting(access.starting(accessKeys, watch::waitingFor, diagnostics), telemetry);
     }
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology, neighbours);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
@@ -248,8 +249,9 @@ final class Node implements LocalRegions.Node {
     // Keys may have been added while the node waited for its peers.
     accessKeys.refresh();
     keys = accessKeys;
-    TriggerOptions triggers = TriggerWiring.options(settings, locked, lifecycle);
-    Database database = openDatabase(topology, opened, options(archive, opened, iam, triggers));
+    EpochOptions epoch =
+        EpochWiring.options(settings, locked, neighbours != null, watch::onWait, this::restart);
+    Database database = openDatabase(topology, opened, options(archive, opened, iam, epoch));
     RealEnvironment environment = opened.environment();
 
     TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
@@ -462,6 +464,14 @@ final class Node implements LocalRegions.Node {
             lifecycle);
   }
 
+  /// One of several regions in a process cannot restart alone.
+  private void restart() {
+    mustStop(
+        neighbours == null
+            ? Topology.RESTART
+            : "region " + settings.region() + " runs on an earlier copy; start again to fork it");
+  }
+
   /// Stops the node with a reason that is shown to the operator.
   private void mustStop(String reason) {
     if (stopped.complete(Optional.of(reason))) {
@@ -481,10 +491,7 @@ final class Node implements LocalRegions.Node {
   }
 
   private Database.Options options(
-      @Nullable ObjectStore archive,
-      Topology.Opened opened,
-      Iam.Options iam,
-      TriggerOptions triggers)
+      @Nullable ObjectStore archive, Topology.Opened opened, Iam.Options iam, EpochOptions epoch)
       throws IOException {
 
     return new Database.Options(
@@ -509,7 +516,8 @@ final class Node implements LocalRegions.Node {
         MonitoringWiring.options(live, receivers, Logs.THRESHOLD),
         iam,
         GlobalWiring.options(settings, neighbours, agreedTime(opened), lifecycle),
-        triggers,
+        TriggerWiring.options(settings, lifecycle),
+        epoch,
         VectorMemory.Limits.of(RealEnvironment.heap().vectors().capacity()),
         CrashGuard.PAUSES,
         testSession(),

@@ -35,6 +35,9 @@ final class StartupWatch implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean hasStarted;
 
+  /// What the process waits for after it has found a quorum, or an empty string.
+  private volatile String awaited = "";
+
   StartupWatch(
       Settings settings, AlarmReceivers receivers, Topology topology, Telemetry telemetry) {
     @Nullable MemberSettings member = settings.member();
@@ -60,11 +63,20 @@ final class StartupWatch implements AutoCloseable {
     hasStarted = true;
   }
 
+  void onWait(String reason) {
+    awaited = reason;
+  }
+
+  /// Describes what the start is waiting for. Thread-safe, and does not block.
+  Optional<String> waitingFor() {
+    return Optional.of(awaited).filter(reason -> !reason.isEmpty()).or(topology::waitingFor);
+  }
+
   private void run() {
     Optional<String> logged = Optional.empty();
     for (int polls = 1; pause(); polls++) {
       boolean isOver = hasStarted;
-      Optional<String> reason = topology.waitingFor();
+      Optional<String> reason = waitingFor();
       if (!reason.equals(logged)) {
         reason.ifPresent(text -> LOGGER.log(System.Logger.Level.INFO, text));
         logged = reason;
@@ -87,7 +99,7 @@ final class StartupWatch implements AutoCloseable {
     return new Symptom(
         AlarmKind.REGION_UNAVAILABLE,
         process,
-        process + " has not reached a quorum since its start, and serves no requests",
+        process + " has been waiting for its cluster since its start, and serves no requests",
         reason);
   }
 

@@ -161,6 +161,12 @@ final class Blueprint {
         "control.autoadmin.split",
         "control.autoadmin.balance",
         "control.autoadmin.scaling");
+    allow(
+        "control.epoch",
+        "control.membership",
+        "service.archive",
+        "service.globaltable.peer",
+        "data.admin");
     allow("control.health", "control.membership");
     allow("control.upgrade", "control.membership", "frontend.api.admin");
     allow(
@@ -171,11 +177,7 @@ final class Blueprint {
         "frontend.auth",
         "service.archive",
         "service.stream");
-    allow(
-        "control.recovery",
-        "control.autoadmin.table",
-        "service.archive",
-        "service.globaltable.peer");
+    allow("control.recovery", "control.autoadmin.table", "service.archive");
     allow("control.startup", "control.recovery");
     allow("control.testing", "frontend.api.item", "frontend.api.admin", "service.stream");
     allow("control.imitation", "frontend.api.table", "service.index");

@@ -31,8 +31,8 @@ final class SystemRecordSamples {
           Map.entry("restored/*/*", "cluster.catalogue.RestoreReceipts#CODEC"),
           Map.entry("scaling/*", "cluster.catalogue.ScalingStore#CODEC"),
           Map.entry("trigger/*", "cluster.catalogue.TriggerStore#CODEC"),
-          Map.entry("trigger-hosts", "control.membership.CopyGuard#CODEC"),
-          Map.entry("schedule-hosts", "control.membership.CopyGuard#CODEC"),
+          Map.entry("trigger-hosts", "control.membership.Hosts#CODEC"),
+          Map.entry("schedule-hosts", "control.membership.Hosts#CODEC"),
           Map.entry("backup-schedule/*", "cluster.catalogue.ScheduleStore#CODEC"),
           Map.entry("expired/*", "cluster.catalogue.DeletionMarks#CODEC"),
           Map.entry("running-time", "cluster.catalogue.DeletionMarks#RUNNING"),
@@ -41,7 +41,9 @@ final class SystemRecordSamples {
           Map.entry("archive-timeline", "cluster.catalogue.RegionHistory#TIMELINE"),
           Map.entry("history", "cluster.catalogue.RegionHistory#CODEC"),
           Map.entry("peer-history/*", "service.globaltable.peer.PeerHistories#CODEC"),
-          Map.entry("replica-fences", "service.globaltable.peer.Fences#CODEC"),
+          Map.entry("replica-fences", "control.epoch.UnfinishedChanges#FENCES"),
+          Map.entry("epoch", "cluster.catalogue.Epoch#CODEC"),
+          Map.entry("replica-rejoin/*", "cluster.catalogue.RejoinStore#CODEC"),
           Map.entry("archive-alarm", "service.archive.ArchiveRecords#ALARM"),
           Map.entry("archive-audit", "service.archive.ArchiveRecords#AUDIT"),
           Map.entry("archive-identity", "service.archive.ArchiveIdentity#CODEC"),
@@ -59,7 +61,7 @@ final class SystemRecordSamples {
           Map.entry("removed-keys", "cluster.catalogue.RemovedKeys#CODEC"),
           Map.entry("peers", "service.globaltable.peer.PeerStore#CODEC"),
           Map.entry("replica-status/*", "service.globaltable.StatusStore#CODEC"),
-          Map.entry("bulk-put-hosts", "control.membership.CopyGuard#CODEC"),
+          Map.entry("bulk-put-hosts", "control.membership.Hosts#CODEC"),
           Map.entry("transfer/*", "cluster.catalogue.TransferItem#CODEC"),
           Map.entry("transfer-token/*/*", "cluster.catalogue.TransferStore#TOKEN"),
           Map.entry("alarms", "control.alarm.AlarmBook#CODEC"),
@@ -122,8 +124,11 @@ final class SystemRecordSamples {
   private static <T> Decoded decode(Codec<T> codec, BinaryItem item) {
     T value = codec.decoder().apply(ItemFields.of(item));
     String key = SystemTable.key(item);
-    if (item.toMap().keySet().stream().anyMatch(name -> name.endsWith(" events"))) {
-      // These attributes of the cluster version are no longer read or written.
+    if (item.toMap().keySet().stream()
+            .anyMatch(name -> name.endsWith(" events") || name.equals("fences"))
+        || (item.toMap().get("abandoned") instanceof AttributeValue.L(var runs)
+            && !runs.isEmpty())) {
+      // These attributes are no longer written.
       return new Decoded(List.of(key, value));
     }
     return new Decoded(List.of(key, value))

@@ -179,12 +179,6 @@ public final class RegionClock {
         .toList();
   }
 
-  /// Whether what the clocks showed within five seconds of a moment overlaps a range.
-  public boolean hasShownAround(long time, long fromShown, long toShown) {
-    Period around = new Period(Math.max(0, time - 5 * TOLERANCE), time + 5 * TOLERANCE);
-    return lowest(around) <= toShown && fromShown <= highest(around);
-  }
-
   /// Whether the clocks jumped ahead within five seconds after a time, and were set back later. A
   /// restore needs the transactions of the next seconds, whose times are then unreliable.
   public boolean isJustBeforeError(long shown) {

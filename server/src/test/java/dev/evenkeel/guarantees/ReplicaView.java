@@ -73,15 +73,6 @@ public final class ReplicaView {
     isLost = true;
   }
 
-  /// Records that a copy from the period is put back, with the transactions that had not ended.
-  ///
-  /// @return whether there were any
-  public boolean allowRepeatedTransactions(Period copied) {
-    List<Write> open = openTransactions(copied).toList();
-    open.forEach(each -> each.mayRepeat = true);
-    return !open.isEmpty();
-  }
-
   private Stream<Write> openTransactions(Period period) {
     return dataset
         .writes()
@@ -97,14 +88,6 @@ public final class ReplicaView {
         .forEach(each -> each.transaction = List.of());
   }
 
-  /// Whether a write of an item was sent here in a period, and its outcome is unknown.
-  public boolean hasUnknownWrite(String key, Period period) {
-    return dataset.writes(key).stream()
-        .filter(
-            each -> each.origin == this && !each.isRejected && each.acknowledged == Period.NEVER)
-        .anyMatch(each -> period.from() <= each.sent && each.sent <= period.to());
-  }
-
   boolean isLost() {
     return isLost;
   }
@@ -113,6 +96,11 @@ public final class ReplicaView {
   /// is `ACTIVE`.
   public void claimsAllBefore(long time, long now) {
     dataset.writes().filter(each -> each.isOwed(time)).forEach(each -> each.arrive(this, now));
+  }
+
+  /// Records that this replica must have the given items of an outdated one, or later writes.
+  public void claims(Map<String, String> items, long now) {
+    items.forEach((key, value) -> put(key, value).arrive(this, now));
   }
 
   /// Records the `RECEIVED UP TO` that this replica reports for another. It covers the writes that

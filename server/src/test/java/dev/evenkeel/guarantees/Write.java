@@ -19,10 +19,6 @@ public final class Write {
   long acknowledged = Period.NEVER;
   boolean isRejected;
 
-  /// Whether its transaction was in progress in a copy that has been put back, and so may complete
-  /// again at any time.
-  boolean mayRepeat;
-
   /// The writes of its transaction, if any.
   List<Write> transaction = List.of();
 
@@ -79,7 +75,7 @@ public final class Write {
   }
 
   boolean hasDeparted(ReplicaView replica, long before) {
-    return !mayRepeat && departures.getOrDefault(replica, Period.NEVER) < before;
+    return departures.getOrDefault(replica, Period.NEVER) < before;
   }
 
   /// Whether a replica that has not been lost was known to have this write.
@@ -98,9 +94,6 @@ public final class Write {
 
   /// Whether this write is certain to win. Of two concurrent writes, either may.
   boolean beats(Write other) {
-    if (other.mayRepeat) {
-      return false;
-    }
     return other.hasArrived(origin, sent)
         || (origin == other.origin
             ? other.abandoned + IN_FLIGHT_MAX < sent

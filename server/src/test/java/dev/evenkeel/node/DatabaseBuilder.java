@@ -9,6 +9,7 @@ import dev.evenkeel.config.RepairSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.control.alarm.BudgetRules;
+import dev.evenkeel.control.epoch.EpochOptions;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.HealthMonitor;
@@ -91,6 +92,7 @@ public final class DatabaseBuilder {
   private @Nullable EncryptedStore encrypted;
   private Map<String, ObjectStore> sources = Map.of();
   private TriggerOptions triggers = TriggerOptions.NONE;
+  private EpochOptions epoch = new EpochOptions(null, "", "", false, _ -> {}, () -> {});
   private VectorMemory.Limits vectors = VectorMemory.Limits.of(256L << 20);
   private MonitoringOptions monitoring = monitoring(Duration.ZERO, null);
 
@@ -203,6 +205,11 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  public DatabaseBuilder withEpoch(EpochOptions options) {
+    epoch = options;
+    return this;
+  }
+
   public DatabaseBuilder withCapacity(CapacityMode mode) {
     capacity = mode;
     return this;
@@ -291,6 +298,7 @@ public final class DatabaseBuilder {
         iam(),
         global,
         triggers,
+        epoch,
         vectors,
         crashPauses,
         null,

@@ -147,10 +147,9 @@ class RecoverCommandTest {
     start().close();
     try (ServerSocket port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       String nodes = self + ",2=b@127.0.0.1:" + port.getLocalPort();
-      Path marker = Files.writeString(data.resolve("replaced"), "");
+      Path marker = Files.writeString(data.resolve(PendingRestore.NAME), "");
       assertThat(run(nodes, "unblock", "--yes")).contains("node 2 is running", "--stopped 2");
-      assertThat(run(nodes, "unblock", "--stopped", "2"))
-          .contains("WITHOUT the writes", "Nothing was changed");
+      assertThat(run(nodes, "unblock", "--stopped", "2")).contains("Nothing was changed");
       assertThat(marker).exists();
       assertThat(run(nodes, "unblock", "--stopped", "2", "--yes")).contains("is unblocked");
 
@@ -167,38 +166,24 @@ class RecoverCommandTest {
   }
 
   @Test
-  void unblocksANodeThatHasNotRunSinceTheRecovery() throws Exception {
+  void aFormerMemberCanOnlyBeRecovered() throws Exception {
     String archive = "archive=file:" + files;
     String[] settings = with(settings(), archive);
     try (KeyedNode node = new KeyedNode(data, settings)) {
       node.root().call("CreateTable", TABLE).ok();
     }
     ClusterId original = ClusterId.parse(DataDirectory.readCluster(data).id());
-    FencedArchive.fence(new FileObjectStore(files, Long.MAX_VALUE), original.recoveredBy("01"));
+    FencedArchive.fence(new FileObjectStore(files, Long.MAX_VALUE), original.recoveredBy("01", 0));
 
-    assertThat(run(self, "unblock", "--" + archive))
-        .contains("WITHOUT the writes", "Nothing was changed");
-    assertThat(run(self, "unblock", "--" + archive, "--yes")).contains("is unblocked");
+    Path marker = Files.writeString(data.resolve("replaced"), "");
+    assertThat(run(self, "unblock", "--" + archive, "--yes")).contains("evenkeel recover");
+    assertThat(marker).exists();
+
+    recover("--" + archive);
     try (KeyedNode node = new KeyedNode(data, settings)) {
       node.root().call("DescribeTable", "{'TableName':'things'}").ok();
     }
-
-    recover("--" + archive);
-    assertThat(run(self, "unblock", "--" + archive)).as("a survivor").contains("Nothing blocks");
-  }
-
-  @Test
-  void anUnavailableArchiveLeavesOnlyTheCheckForARecoveryOpen() throws Exception {
-    start().close();
-    Path fence = files.resolve("recoveries/" + DataDirectory.readCluster(data).id());
-    Files.createDirectories(fence.resolve("unreadable"));
-    String archive = "--archive=file:" + files;
-    Path restore = Files.writeString(data.resolve(PendingRestore.NAME), "");
-
-    assertThat(run(self, "unblock", archive, "--yes")).contains("is unblocked");
-    assertThat(restore).doesNotExist();
-    assertThat(run(self, "unblock", archive, "--yes"))
-        .contains("the archive cannot be checked for a recovery");
+    assertThat(DataDirectory.readCluster(data).id()).startsWith(original + "r2p");
   }
 
   @Test

@@ -1,6 +1,8 @@
 package dev.evenkeel.simulation;
 
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class RegionCopy {
 
   private final SortedMap<Integer, Directory> directories = new TreeMap<>();
+  private final Map<Integer, String> fingerprints = new TreeMap<>();
 
   /// One process's directory and configuration.
   record Directory(
@@ -20,7 +23,10 @@ public final class RegionCopy {
       @Nullable Membership membership) {}
 
   public RegionCopy(ZonedRegion region) {
-    region.nodes().forEach(node -> directories.put(node.number(), node.copyDirectory()));
+    for (ZonedNode node : region.nodes()) {
+      directories.put(node.number(), node.copyDirectory());
+      fingerprints.put(node.number(), node.fingerprint);
+    }
   }
 
   /// Replaces the directories of a stopped region, and starts it. Processes that have joined since
@@ -31,5 +37,17 @@ public final class RegionCopy {
         .forEach(region::remove);
     directories.forEach((number, directory) -> region.machineFor(number).putBack(directory));
     region.nodes().forEach(node -> node.resume(false));
+  }
+
+  /// Like [#startIn], for a snapshot of whole disks. Their files do not show that they are copies.
+  public void startAsSnapshotIn(ZonedRegion region) {
+    startIn(region);
+    region.nodes().forEach(node -> node.fingerprint = fingerprints.getOrDefault(node.number(), ""));
+  }
+
+  /// Starts the copy, and lets it continue as the operator would.
+  public void forkIn(Calls calls, ForkNotice.Way way) {
+    startIn(calls.region);
+    SimulatedFork.run(calls, way);
   }
 }

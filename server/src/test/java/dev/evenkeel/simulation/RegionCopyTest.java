@@ -2,6 +2,7 @@ package dev.evenkeel.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.simulation.control.Calls;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,12 +24,12 @@ class RegionCopyTest {
     original.ok("PutItem", "{'TableName':'tab','Item':{'p':{'S':'after'}}}");
 
     Calls clone = new Calls(original.region.namesake());
-    copy.startIn(clone.region);
+    copy.forkIn(clone, ForkNotice.Way.CLONE);
     assertThat(clone.scan("tab")).containsExactly("before");
     assertThat(original.scan("tab")).containsExactly("after", "before");
 
     original.stopRegion();
-    copy.startIn(original.region);
+    copy.forkIn(original, ForkNotice.Way.PUT_BACK);
     assertThat(original.scan("tab")).containsExactly("before");
   }
 }

@@ -73,7 +73,7 @@ public final class SimulatedFunctions {
     handlers.put(name, handler);
   }
 
-  TriggerOptions options(int node, Tasks tasks, String fingerprint) {
+  TriggerOptions options(int node, Tasks tasks) {
     FunctionTransport transport =
         new FunctionTransport() {
           @Override
@@ -91,7 +91,7 @@ public final class SimulatedFunctions {
           }
         };
     return new TriggerOptions(
-        transport, TIMEOUT, 64, fingerprint, kinesis.transport(tasks), queues.transport(tasks));
+        transport, TIMEOUT, 64, kinesis.transport(tasks), queues.transport(tasks));
   }
 
   private void travel(Tasks tasks) throws InterruptedException {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.control.recovery.Remains;
 import dev.evenkeel.control.recovery.Reports;
+import dev.evenkeel.control.startup.StartDecision;
 import dev.evenkeel.data.model.Feature;
-import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.MemoryItemStore;
@@ -113,6 +113,7 @@ public final class SimulatedRecovery {
                         "node " + node.number(),
                         directory.cluster().id(),
                         NodeFile.identity(directory.disk()),
+                        StartDecision.isContested(directory.disk()),
                         directory.disk(),
                         old);
                 Reports all =
@@ -128,7 +129,8 @@ public final class SimulatedRecovery {
         return machine;
       }
       if (attempt == 10) {
-        throw new AssertionError("recover keeps failing", machine.startError());
+        throw new AssertionError(
+            "recover keeps failing: " + machine.startError(), machine.startError());
       }
       calls.sleep(3 * Calls.SECOND);
     }
@@ -144,21 +146,6 @@ public final class SimulatedRecovery {
   public void bringBack(Collection<ZonedNode> lost) {
     lost.forEach(node -> node.resume(false));
     calls.await("the former members stop", () -> lost.stream().allMatch(ZonedNode::isStopped));
-  }
-
-  /// Unblocks and starts the former members of the stopped region. The survivors start empty.
-  public void undo(ClusterId original) {
-    runOn(
-        survivors.keySet().iterator().next(),
-        (_, _, _) -> {
-          FencedArchive.fence(region.archive(), original);
-          for (ZonedNode node : region.nodes()) {
-            node.guards().unblock();
-          }
-          return true;
-        });
-    region.nodes().forEach(node -> node.resume(survivors.containsKey(node)));
-    calls.await("all processes serve", region::serves);
   }
 
   /// Starts all other processes with empty disks.

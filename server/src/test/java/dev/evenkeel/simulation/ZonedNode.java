@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.epoch.EpochOptions;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.data.model.ApiException;
@@ -77,7 +78,9 @@ public final class ZonedNode {
   private final StartGuards guards;
 
   /// Changes whenever the data directory is copied.
-  private String fingerprint = "original";
+  String fingerprint = "original";
+
+  private String waitingFor = "";
 
   /// The time until which the machine has no power.
   private long offUntilNanos;
@@ -328,14 +331,34 @@ public final class ZonedNode {
         .withKeys(region.keys())
         .withMonitoring(monitoring(settings))
         .withAffiliation(affiliation)
-        .withTriggers(
-            region
-                .functions()
-                .options(number, environment.tasks(), fingerprint + guards.archiveSetting()))
+        .withTriggers(region.functions().options(number, environment.tasks()))
+        .withEpoch(epoch(environment))
         .withGlobal(region.global(environment))
         .withProtection(region.encryption.apply(number), environment.clock(), region.restoreSources)
         .withArchive(archive, region.archived(), ScratchStore::inMemory)
         .options();
+  }
+
+  private EpochOptions epoch(Environment environment) {
+    int incarnation = machine.incarnations();
+    Runnable kill =
+        () -> {
+          if (machine.isUp() && incarnation == machine.incarnations()) {
+            machine.kill();
+          }
+        };
+    return new EpochOptions(
+        zone().isEmpty() ? null : environment.disk(),
+        fingerprint + guards.archiveSetting(),
+        "",
+        false,
+        reason -> waitingFor = reason,
+        () -> region.simulator().after(0, "the epoch has changed", kill));
+  }
+
+  /// Returns what keeps the running process from its cluster's epoch, or an empty string.
+  public String waitingFor() {
+    return waitingFor;
   }
 
   /// The region's own receivers have no address, and apply while the cluster stores none.
@@ -496,7 +519,7 @@ public final class ZonedNode {
     restartGracefully();
   }
 
-  boolean isStopped() {
+  public boolean isStopped() {
     return stopped;
   }
 
@@ -555,6 +578,7 @@ public final class ZonedNode {
 
   private void down() {
     storage = null;
+    waitingFor = "";
     closing = false;
     stopping = false;
     List<Request> lost = List.copyOf(inFlight);

@@ -3,10 +3,12 @@ package dev.evenkeel.conformance.released;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.cli.server.Launcher;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +125,27 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
   }
 
   private static Launcher.Running start(Settings settings) throws Exception {
-    return new NodeLauncher().start(settings, _ -> {});
+    Thread operator = Thread.startVirtualThread(() -> confirmMove(settings.dataDirectory()));
+    try {
+      return new NodeLauncher().start(settings, _ -> {});
+    } finally {
+      operator.interrupt();
+    }
+  }
+
+  /// Runs `evenkeel fork --moved` whenever a node asks for it, because the samples were written in
+  /// other directories.
+  private static void confirmMove(Path data) {
+    try {
+      while (true) {
+        if (Files.exists(data.resolve(ForkNotice.FILE))) {
+          Files.writeString(data.resolve(ForkNotice.REQUEST_FILE), ForkNotice.Way.MOVED.name());
+        }
+        Thread.sleep(250);
+      }
+    } catch (IOException | InterruptedException _) {
+      // The start has ended, or reports the problem itself.
+    }
   }
 
   private static <T> List<T> runConcurrently(List<Callable<T>> tasks) throws Exception {

@@ -120,7 +120,7 @@ final class ReleasedStatesTest {
   @ParameterizedTest
   @MethodSource("configured")
   @Execution(CONCURRENT)
-  void kinesisDestinationIsListedAndDeliversAgain(Archive archive) throws Exception {
+  void kinesisDestinationKeepsDelivering(Archive archive) throws Exception {
     Queue<String> records = new ConcurrentLinkedQueue<>();
     HttpServer kinesis = startKinesis(records);
     try (ReleasedRegion region =
@@ -130,12 +130,9 @@ final class ReleasedStatesTest {
             "kinesis-endpoint=http://127.0.0.1:" + kinesis.getAddress().getPort(),
             "kinesis-streams=changes")) {
       AccessClient root = root(region);
-      AccessClient.Result destination = awaitDestination(root, "DISABLED");
+      AccessClient.Result destination = awaitDestination(root, "ACTIVE");
       assertThat(destination.all("StreamArn")).containsExactly(STREAM);
 
-      String request = "{'TableName':'notes','StreamArn':'" + STREAM + "'}";
-      root.call("EnableKinesisStreamingDestination", request).ok();
-      awaitDestination(root, "ACTIVE");
       new Notes(root).write("new");
       Await.until(
           LIMIT,
@@ -283,7 +280,7 @@ final class ReleasedStatesTest {
   @ParameterizedTest
   @MethodSource("refilling")
   @Execution(CONCURRENT)
-  void interruptedRefillCompletes(Archive archive) throws Exception {
+  void replicaThatWasBeingRefilledRejoins(Archive archive) throws Exception {
     Path directory = archive.unpack(home);
     assertThat(dump(directory.resolve("regions/eu-west-1"))).contains("deleted-0", "fenced-0");
     assertThat(dump(directory.resolve("regions/us-east-1")))
@@ -292,6 +289,27 @@ final class ReleasedStatesTest {
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory)) {
       Notes east = new Notes(region.client().in("us-east-1"));
       Notes west = new Notes(region.client().in("eu-west-1"));
+      awaitAdmin(
+          west.client(), "DescribeReplicas", each -> each.all("status").contains("OUTDATED"));
+      String table = "{'TableName':'notes'}";
+      AccessClient.Result unsent =
+          Await.value(
+              LIMIT,
+              "the unsent writes",
+              () -> admin(west.client(), "ListUnsentWrites", table),
+              each -> each.status() == 200);
+      assertThat(unsent.all("S")).contains("fenced-0").doesNotContain("first-0");
+      Await.value(
+          LIMIT,
+          "the rejoin",
+          () -> admin(west.client(), "RejoinReplica", table),
+          each -> each.status() == 200);
+      Await.value(
+          LIMIT,
+          "the new replica",
+          () -> west.client().call("Scan", table),
+          each -> each.all("S").contains("east-0"));
+      west.write("fenced");
       for (Notes replica : List.of(west, east)) {
         replica.awaitHas("first", "east", "west", "fenced");
         AccessClient.Result health =
@@ -301,7 +319,7 @@ final class ReleasedStatesTest {
                 each -> each.all("problem").stream().allMatch(String::isEmpty));
         assertThat(list(health, "tables"))
             .singleElement()
-            .satisfies(table -> assertThat(Json.at(table, "damaged")).hasToString("0"));
+            .satisfies(each -> assertThat(Json.at(each, "damaged")).hasToString("0"));
       }
       west.write("new");
       east.awaitHas("first", "east", "west", "fenced", "new");

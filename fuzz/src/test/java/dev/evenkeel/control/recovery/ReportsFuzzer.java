@@ -24,7 +24,7 @@ class ReportsFuzzer {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Remains lost;
     try (RealEnvironment machine = RealEnvironment.inMemory(1 << 20, _ -> {})) {
-      lost = new Remains("data", "1f", 2, machine.disk(), MemoryItemStore.create());
+      lost = new Remains("data", "1f", 2, false, machine.disk(), MemoryItemStore.create());
     }
     new Reports(MemoryItemStore.create(), 2, List.of(lost)).write(out);
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(out.toByteArray()))) {

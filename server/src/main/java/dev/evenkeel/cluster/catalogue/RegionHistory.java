@@ -3,37 +3,28 @@ package dev.evenkeel.cluster.catalogue;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.RetentionLimits;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Distinguishes a region from the copies of its data directories, which have the same [RegionId].
 /// Thread-safe. Methods may block.
 ///
 /// A history is identified by its *runs*: each start of a process has a random ID. The region
 /// records a run here before a *witness* outside its directories stores it. A run that a witness
-/// has and the region has not recorded belongs to another history: to a clone, or to a time that
-/// was undone by putting back a copy.
+/// has and the region has not recorded shows that the region is a copy.
 ///
 /// The archive is one witness, and its runs are the writers of the [Timeline]. Each paired region
-/// is another, and has the [#runs]. A region that drops both lists and restarts its processes
-/// therefore begins a new history for all witnesses.
+/// is another, and has the [#runs]. A new [Epoch] begins without runs and witnesses.
 public final class RegionHistory {
   /// The most runs that any region keeps.
   public static final int RUNS_MAX = RetentionLimits.DEFAULT.counts().runs();
 
   private static final String KEY = "history";
 
-  private static final Codec<State> CODEC =
-      new Codec<>(
-          it ->
-              new ItemFields()
-                  .putList("runs", it.runs, Run::encode)
-                  .putList("abandoned", it.abandoned, AttributeValue.N::of),
-          item ->
-              new State(
-                  item.list("runs", Run::decode), item.list("abandoned", ItemFields::asNumber)));
+  private static final Codec<State> CODEC = new Codec<>(State::encode, State::decode);
 
   private static final Codec<Timeline> TIMELINE =
       new Codec<>(
@@ -48,7 +39,7 @@ public final class RegionHistory {
 
   /// One start of a process.
   ///
-  /// @param micros when it began to serve, in µs since the epoch
+  /// @param micros when it began to serve, in epoch microseconds
   public record Run(long id, long micros) {
     private AttributeValue encode() {
       return new ItemFields().put("id", id).put("at", micros).toValue();
@@ -60,24 +51,53 @@ public final class RegionHistory {
     }
   }
 
-  /// @param abandoned unused; release 0.6.0 cannot read the item without it
-  private record State(List<Run> runs, List<Long> abandoned) {
-    static final State NONE = new State(List.of(), List.of());
+  /// @param witnesses the IDs of the peers that have stored a run of this epoch. Any other peer may
+  ///   still have the runs of an abandoned history. Null in the first epoch, where all peers count.
+  private record State(List<Run> runs, @Nullable List<String> witnesses) {
+    static final State FIRST = new State(List.of(), null);
 
     List<Long> ids() {
       return runs.stream().map(Run::id).toList();
     }
+
+    boolean hasWitness(String peer) {
+      return witnesses == null || witnesses.contains(peer);
+    }
+
+    State withWitness(String peer) {
+      return witnesses == null ? this : new State(runs, plus(witnesses, peer, RUNS_MAX));
+    }
+
+    ItemFields encode() {
+      // Release 0.6.0 cannot read the item without the empty list.
+      ItemFields item =
+          new ItemFields()
+              .putList("runs", runs, Run::encode)
+              .putList("abandoned", List.<Long>of(), AttributeValue.N::of);
+      return witnesses == null ? item : item.putList("witnesses", witnesses, AttributeValue.S::new);
+    }
+
+    static State decode(ItemFields item) {
+      return new State(
+          item.list("runs", Run::decode),
+          item.has("witnesses") ? item.list("witnesses", ItemFields::asText) : null);
+    }
   }
 
+  private final Catalogue catalogue;
   private final CachedRecord<State> record;
+  private final SystemRecord<Epoch> epochs;
   private final SystemRecord<Timeline> timeline;
   private final Timeline first;
   private final Run own;
   private final int runsMax;
+  private volatile Epoch epoch = Epoch.FIRST;
 
   public RegionHistory(
       SystemTable items, Catalogue catalogue, String regionId, Run own, int runsMax) {
-    this.record = new CachedRecord<>(items, catalogue, KEY, CODEC, State.NONE);
+    this.catalogue = catalogue;
+    this.record = new CachedRecord<>(items, catalogue, KEY, CODEC, State.FIRST);
+    this.epochs = Epoch.in(items);
     this.timeline = timelineIn(items);
     this.first = new Timeline(regionId, 0, List.of());
     this.own = own;
@@ -88,10 +108,27 @@ public final class RegionHistory {
     return new SystemRecord<>(items, "archive-timeline", TIMELINE);
   }
 
-  /// Begins a new history in the system table of a stopped region.
-  public static void begin(SystemTable items, Timeline next) {
-    new SystemRecord<>(items, KEY, CODEC).update(State.NONE, _ -> State.NONE);
-    timelineIn(items).replace(timelineIn(items).read(), next);
+  /// Sets the epoch in which this process runs until it stops.
+  public void enter(Epoch current) {
+    epoch = current;
+  }
+
+  /// Does not block.
+  public Epoch epoch() {
+    return epoch;
+  }
+
+  /// Stops the cluster, unless it has already left the epoch of this process.
+  public void reportCopy(Epoch.Evidence evidence) {
+    epochs.update(
+        Epoch.FIRST,
+        it -> it.id().equals(epoch.id()) && it.evidence() == null ? it.with(evidence) : it);
+    catalogue.refresh();
+  }
+
+  /// Makes the peers replace the runs that they have stored, instead of taking them as evidence.
+  public void forgetWitnesses() {
+    record.update(it -> new State(it.runs, List.of()));
   }
 
   /// Returns the run of this process, which may not have been recorded yet. Does not block.
@@ -120,9 +157,14 @@ public final class RegionHistory {
     return latest().ids();
   }
 
-  /// Whether a witness with this last run has this history, including the run of this process.
-  public boolean isWitnessedBy(long last) {
-    return reaches(record.cached().ids(), last) || reaches(runs(), last);
+  /// Whether a peer with this last run has this history, including the run of this process. Such a
+  /// peer is a witness from now on.
+  public boolean isWitnessedBy(String peer, long last) {
+    boolean isWitnessed = reaches(record.cached().ids(), last) || reaches(runs(), last);
+    if (isWitnessed && !record.cached().hasWitness(peer)) {
+      record.update(it -> it.withWitness(peer));
+    }
+    return isWitnessed;
   }
 
   private boolean reaches(List<Long> ids, long last) {
@@ -130,27 +172,20 @@ public final class RegionHistory {
     return index >= 0 && ids.lastIndexOf(last) >= index;
   }
 
-  /// Compares a witness's runs with this history. Another history may still be running, and take
-  /// this one's place again. It therefore counts each time that a witness has it.
-  ///
-  /// @param onFork called if the witness has another history, with the earliest start of a run that
-  ///   only this history has
-  public void compare(List<Long> witnessed, LongConsumer onFork) {
-    if (witnessed.isEmpty()) {
-      return;
-    }
+  /// Whether the runs that a peer has stored show that this region is a copy. A peer that has
+  /// missed all the runs that are kept proves nothing, because it may be the copy itself.
+  public boolean isContradictedBy(String peer, List<Long> witnessed) {
     State state = latest();
-    if (!state.ids().contains(witnessed.getLast())) {
-      onFork.accept(
-          state.runs.reversed().stream()
-              .takeWhile(run -> !witnessed.contains(run.id))
-              .mapToLong(Run::micros)
-              .reduce(own.micros, Math::min));
-    }
+    boolean isOutOfReach =
+        state.runs.size() >= runsMax && Collections.disjoint(state.ids(), witnessed);
+    return !witnessed.isEmpty()
+        && state.hasWitness(peer)
+        && !state.ids().contains(witnessed.getLast())
+        && !isOutOfReach;
   }
 
   private State latest() {
-    return record.update(it -> new State(plus(it.runs, own, runsMax), it.abandoned));
+    return record.update(it -> new State(plus(it.runs, own, runsMax), it.witnesses));
   }
 
   private static <T> List<T> plus(List<T> list, T element, int max) {

@@ -2,8 +2,9 @@ package dev.evenkeel.cluster.catalogue;
 
 import java.util.List;
 
-/// One history of the cluster in the archive. The first timeline has the cluster's ID. A new one
-/// begins when the archive turns out to hold another history, written by a copy of the cluster.
+/// One history of the cluster in the archive. The first timeline has the cluster's ID, and each
+/// later [Epoch] names another. A running cluster also begins one if it loses its archive, or if a
+/// copy writes to its timeline.
 ///
 /// @param id names the timeline's directory
 /// @param sinceMicros when it began, in µs since the epoch; 0 for the first timeline

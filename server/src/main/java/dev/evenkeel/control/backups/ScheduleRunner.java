@@ -1,7 +1,7 @@
 package dev.evenkeel.control.backups;
 
 import dev.evenkeel.cluster.catalogue.ScheduleStore;
-import dev.evenkeel.control.membership.CopyGuard;
+import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
 /// raise alarms. A step derives everything from the stored schedule and the backups, so a new
 /// leader continues where the last one stopped. The archive cleaner deletes the expired backups.
 public final class ScheduleRunner {
-  private static final String HOSTS = "schedule-hosts";
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
   private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(200);
 
@@ -49,34 +48,27 @@ public final class ScheduleRunner {
   private final BackupActions backups;
 
   private final LongSupplier tokens;
-  private final CopyGuard guard;
   private final BackgroundTask task = BackgroundTask.onDemand("backup-scheduler", this::runOnce);
 
   /// The attempts of each schedule's current round, by backup name and table ID. Accessed only by
   /// the task.
   private final Map<String, Map<Long, Attempt>> attempts = new HashMap<>();
 
-  /// Whether the guard has accepted this process. Accessed only by the task.
-  private boolean mayAct;
-
-  private final AtomicBoolean isStale = new AtomicBoolean();
+  private final AtomicBoolean isStale = new AtomicBoolean(true);
   private volatile List<BackupSchedule> known = List.of();
 
   /// @param retryAt on the monotonic clock
   private record Attempt(int count, long retryAt) {}
 
-  public ScheduleRunner(CopyGuard.Context context, BackupActions backups, LongSupplier tokens) {
+  public ScheduleRunner(
+      RegionView region, SystemTable system, BackupActions backups, LongSupplier tokens) {
 
-    this.region = context.region();
+    this.region = region;
     this.time = region.peers().time();
-    this.store = new ScheduleStore(context.system());
+    this.store = new ScheduleStore(system);
     this.backups = backups;
     this.tokens = tokens;
-    this.guard = new CopyGuard(context, HOSTS, this::onCopy);
-    region
-        .catalogue()
-        .onItemChange(
-            key -> key.startsWith(ScheduleStore.PREFIX) || key.equals(HOSTS), this::onChange);
+    region.catalogue().onItemChange(key -> key.startsWith(ScheduleStore.PREFIX), this::onChange);
   }
 
   public BackgroundTask task() {
@@ -92,12 +84,9 @@ public final class ScheduleRunner {
     return store;
   }
 
-  /// Returns the schedules whose backups may expire. A copy of a cluster has none, because the
-  /// backups are the original's. Blocks.
+  /// Returns the schedules whose backups may expire. Blocks.
   public List<BackupSchedule> active() {
-    return guard.isInUse() && guard.check()
-        ? store.all().stream().filter(each -> !each.isPaused()).toList()
-        : List.of();
+    return store.all().stream().filter(each -> !each.isPaused()).toList();
   }
 
   /// Returns the backups that have outlived a schedule's retention. Blocks.
@@ -105,10 +94,9 @@ public final class ScheduleRunner {
     return schedule.expired(backups.store().all(), time.wallMillis());
   }
 
-  /// Changes the schedules. A copy that was noticed later would pause them again. Blocks.
+  /// Changes the schedules. Blocks.
   <T> T change(Supplier<T> change) {
     var _ = backups.store();
-    var _ = guard.check();
     T result = change.get();
     onChange();
     backups.store().interruptExpiry(backup -> !backup.isFinal());
@@ -131,37 +119,17 @@ public final class ScheduleRunner {
             () -> store.add(source.inCopy(newToken(), "the cluster was restored from an archive")));
   }
 
-  /// A recovered cluster replaces the original, so its schedules continue.
-  private void onCopy(boolean isRecovered) {
-    if (!isRecovered) {
-      store
-          .all()
-          .forEach(each ->
-              store.change(
-                  each.name(),
-                  now ->
-                      now.inCopy(
-                          newToken(),
-                          "the cluster runs on copied data directories, or its archive has changed")));
-    }
-  }
-
   private void runOnce() {
-    if (!isStale.getAndSet(false) && mayAct && !region.isSystemLeader()) {
+    if (!isStale.getAndSet(false) && !region.isSystemLeader()) {
       task.wakeAfter(POLL_INTERVAL);
       return;
     }
-    mayAct = false;
-    // The first listing reads the whole catalogue, which a cluster without schedules is spared.
-    known = guard.isInUse() ? store.all() : List.of();
+    known = store.all();
     if (known.isEmpty()) {
-      guard.precedeUse();
       return;
     }
     boolean isBusy = false;
-    mayAct = guard.check();
-    if (mayAct && region.isSystemLeader()) {
-      known = store.all();
+    if (region.isSystemLeader()) {
       attempts
           .keySet()
           .retainAll(

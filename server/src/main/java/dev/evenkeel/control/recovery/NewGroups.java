@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Partitioning;
-import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
@@ -25,9 +24,18 @@ import org.jspecify.annotations.Nullable;
 /// @param micros the commit time of the first change in an empty partition
 record NewGroups(
     Workspace work, Reports reports, ClusterId cluster, Settlement settlement, long micros) {
-  /// Each recovery continues all logs at the next multiple of this. Stream readers and backups may
-  /// hold positions that the lost nodes had reached, so those must not get another meaning.
+  /// Each recovery continues all logs beyond the next multiple of this. Stream readers and backups
+  /// may hold positions that the lost nodes had reached, so those must not get another meaning.
   private static final long SLOTS_PER_HISTORY = 1L << 44;
+
+  /// Separate recoveries of one cluster have the same count, so the plan selects one of these parts
+  /// in the first half of the range.
+  private static final int PARTS = 1 << 11;
+
+  private long firstSlot() {
+    long part = Math.floorMod(cluster.plan().hashCode(), PARTS);
+    return cluster.recoveries() * SLOTS_PER_HISTORY + part * (SLOTS_PER_HISTORY / 2 / PARTS);
+  }
 
   long identity(int node) {
     return NodeIdentity.of(
@@ -41,7 +49,7 @@ record NewGroups(
         continue;
       }
       OfflinePartition partition = new OfflinePartition(work.store(), group.state());
-      partition.skipTo(cluster.recoveries() * SLOTS_PER_HISTORY);
+      partition.skipTo(firstSlot());
       @Nullable Table owner = table.table();
       if (owner != null) {
         for (Remnant remnant : group.remnants()) {
@@ -90,28 +98,6 @@ record NewGroups(
       throws IOException {
     // An empty partition has no time of its own.
     long time = group.state().newestCommit() == 0 ? micros : 0;
-    @Nullable Replication global = schema.replication();
-    if (global != null) {
-      // A partition that begins as a filling one has no floor, so it accepts items of any age.
-      Replication filling =
-          new Replication(
-              global.id(),
-              global.self(),
-              global.membership(),
-              global.peers(),
-              Replication.Mode.FILLING);
-      partition.change(
-          new Request.Configure(
-              group.group(),
-              new PartitionSchema(
-                  schema.generation() - 1,
-                  schema.globalIndexes(),
-                  schema.stream(),
-                  schema.expiryAttribute(),
-                  filling,
-                  schema.capture())),
-          time);
-    }
     partition.change(new Request.Configure(group.group(), schema), time);
   }
 }

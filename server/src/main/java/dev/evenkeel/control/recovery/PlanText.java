@@ -24,7 +24,7 @@ record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all) {
             + ".");
     if (all.stream().allMatch(table -> table.partitions().isComplete())) {
       lines.add(
-          "Every group still has a quorum. Start the surviving nodes instead, unless that has failed.");
+          "Every group still has a quorum. If the surviving nodes can start, they need no recovery.");
     } else {
       lines.add(
           "If those nodes are only cut off from this one, stop here: they may have later writes.");

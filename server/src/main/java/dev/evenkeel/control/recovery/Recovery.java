@@ -2,10 +2,12 @@ package dev.evenkeel.control.recovery;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.Epoch;
 import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.RemovedKeys;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.cluster.catalogue.Timeline;
@@ -24,7 +26,6 @@ import dev.evenkeel.service.archive.ArchiveReaders;
 import dev.evenkeel.service.archive.ArchivedCopies;
 import dev.evenkeel.service.archive.FencedArchive;
 import dev.evenkeel.service.archive.ScratchStore;
-import dev.evenkeel.service.globaltable.peer.Fences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -168,7 +170,8 @@ public record Recovery(
     all.addFirst(new TableSalvage.Salvaged("(catalogue)", ofSystem));
     PlanText text = new PlanText(work.survivors(), all);
     work.notes().addAll(text.losses());
-    fenceReplicas(system, work.notes());
+    boolean isSecond = reports.sources().stream().anyMatch(each -> each.isContested);
+    noteEpoch(system, isSecond, ofSystem.isComplete(), work.notes());
 
     List<List<String>> rows = text.rows();
     @Nullable ArchivedCopies copies = work.archive();
@@ -199,11 +202,11 @@ public record Recovery(
                 + work.notes()
                 + " "
                 + (copies == null ? 0 : copies.newestMicros()));
-    ClusterId cluster = ClusterId.parse(id).recoveredBy(HexFormat.of().toHexDigits(fingerprint));
-    if (archive != null) {
-      FencedArchive.requireNoRival(archive, cluster);
-    }
-    beginHistory(system, cluster);
+    ClusterId planned =
+        ClusterId.parse(id).recoveredBy(HexFormat.of().toHexDigits(fingerprint), isSecond ? 1 : 0);
+    ClusterId cluster =
+        archive == null ? planned : FencedArchive.following(archive, planned, isSecond);
+    beginEpoch(system, cluster);
     NewGroups groups =
         new NewGroups(
             work, reports, cluster, settlement, ofSystem.groups.getFirst().state().newestCommit());
@@ -284,23 +287,45 @@ public record Recovery(
     }
   }
 
-  /// The peers would reveal the new history too, but not if they are paired again first.
-  private void fenceReplicas(SystemTable system, List<String> notes) {
-    List<Table> global =
-        Catalogue.open(system).tables().stream().filter(table -> table.global() != null).toList();
-    if (!global.isEmpty()) {
-      new Fences(system).add(global, environment.clock().wallMicros());
+  /// A minority that was left out of a recovery must not replace the cluster with older data.
+  private static void noteEpoch(
+      SystemTable system, boolean isSecond, boolean hasQuorum, List<String> notes)
+      throws IOException {
+    if (isSecond && !hasQuorum) {
+      throw new IOException(
+          "another recovery has replaced this cluster, and these nodes do not have a quorum of its"
+              + " catalogue; pass the reports of all former members, or rescue the tables with 'evenkeel dump'");
+    }
+    if (isSecond) {
       notes.add(
-          "These global tables are refilled from their other regions: "
-              + listed(global.stream().map(Table::name).toList())
+          "WARNING: this replaces the cluster of another recovery, WITHOUT the writes that it has"
+              + " accepted. Rescue those with 'evenkeel dump', and start its nodes only with empty directories.");
+    }
+    List<String> global =
+        Catalogue.open(system).tables().stream()
+            .filter(table -> table.global() != null)
+            .map(Table::name)
+            .toList();
+    if (!global.isEmpty()) {
+      notes.add(
+          "These global replicas reject writes until you run 'evenkeel replicas rejoin': "
+              + listed(global)
               + ".");
     }
   }
 
-  private void beginHistory(SystemTable system, ClusterId cluster) {
+  /// The first start makes the epoch's other changes.
+  private void beginEpoch(SystemTable system, ClusterId cluster) {
+    long now = environment.clock().wallMicros();
     RegionId.in(system).update("", _ -> cluster.toString());
-    RegionHistory.begin(
-        system, new Timeline(cluster.plan(), environment.clock().wallMicros(), List.of()));
+    Epoch.in(system)
+        .update(
+            Epoch.FIRST,
+            it ->
+                it.next(
+                    cluster.plan(), Epoch.Reason.RECOVERY, TimeUnit.MICROSECONDS.toMillis(now)));
+    SystemRecord<Timeline> timeline = RegionHistory.timelineIn(system);
+    timeline.replace(timeline.read(), new Timeline(cluster.plan(), now, List.of()));
     NodeRegistry.in(system)
         .update(
             Roster.NONE,

@@ -54,6 +54,9 @@ final class Source {
   String name = "";
   String cluster = "";
 
+  /// See [Remains#isContested].
+  boolean isContested;
+
   /// Describes the damage, if there is any.
   String problem = "";
 
@@ -76,6 +79,7 @@ final class Source {
   void survey(Remains remains) throws IOException {
     name = remains.name();
     cluster = remains.cluster();
+    isContested = remains.isContested();
     @Nullable ItemStore store = remains.store();
     @Nullable StoppedReplicas found = store == null ? null : open(store);
     if (store == null || found == null) {
@@ -170,7 +174,8 @@ final class Source {
   }
 
   private byte[] summary() {
-    WireWriter out = new WireWriter(0).text(name).text(cluster).text(problem).int64(voter);
+    WireWriter out =
+        new WireWriter(0).text(name).text(cluster).text(problem).int64(voter).bool(isContested);
     out.list(starts.entrySet(), each -> out.int64(each.getKey()).int64(each.getValue()));
     out.list(
         replicas.values(),
@@ -209,6 +214,7 @@ final class Source {
     cluster = in.text();
     problem = in.text();
     voter = in.int64();
+    isContested = in.bool();
     for (int left = in.count(); left > 0; left--) {
       starts.put(in.int64(), in.int64());
     }

@@ -153,7 +153,7 @@ final class TableSalvage {
   }
 
   private Table salvage(Table listed) throws IOException {
-    // The other regions refill a global table, and could not tell how old salvaged items are.
+    // Salvaged items have no versions, so a global table could not tell how old they are.
     SalvagedPartitions found =
         new SalvagedPartitions(
             work,

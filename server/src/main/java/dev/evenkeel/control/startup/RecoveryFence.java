@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class RecoveryFence {
   private static final System.Logger LOGGER = System.getLogger(RecoveryFence.class.getName());
 
-  private static final String REPLACED = "replaced";
-  private static final String RIVAL = "rival";
+  static final String REPLACED = "replaced";
+  static final String RIVAL = "rival";
 
   private final @Nullable Disk disk;
   private final Executor threads;
@@ -70,7 +70,7 @@ final class RecoveryFence {
                 + lastWrite
                 + ", is later than the times in the plan."
             : "This node may hold NEWER DATA than the recovered cluster.")
-        + " Do not delete its data directory: rescue the tables with 'evenkeel dump', then move the directory away and start the node with an empty one. If the recovery was a mistake, stop all nodes and run 'evenkeel unblock' here instead";
+        + " Do not delete its data directory: rescue the tables with 'evenkeel dump', then move the directory away and start the node with an empty one. If the recovery was a mistake, stop all nodes and run 'evenkeel recover' on the former members instead";
   }
 
   ObjectStore guard(ObjectStore archive, Clock clock) {

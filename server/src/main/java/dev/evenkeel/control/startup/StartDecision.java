@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// What a data directory shows about whether its node may start. Deciding changes no file.
@@ -21,6 +20,9 @@ public record StartDecision(List<Obstacle> obstacles) {
   /// The file in that directory that has the ID of the new cluster.
   public static final String CONFIRMED = "confirmed";
 
+  /// The files that record another recovery. They stay behind when the node is recovered itself.
+  public static final List<String> CONTESTS = List.of(RecoveryFence.REPLACED, RecoveryFence.RIVAL);
+
   /// Blocks.
   ///
   /// @param place null in single-process mode
@@ -30,7 +32,7 @@ public record StartDecision(List<Obstacle> obstacles) {
       throws IOException {
     long identity = NodeFile.identity(disk);
     boolean isConfirmed = disk.exists(RECOVERY + "/" + CONFIRMED);
-    List<Obstacle> found = new ArrayList<>(RecoveryFence.obstacles(disk));
+    List<Obstacle> found = new ArrayList<>(isConfirmed ? List.of() : RecoveryFence.obstacles(disk));
     if (disk.exists(RECOVERY) && !isConfirmed) {
       found.add(
           new Obstacle(
@@ -65,19 +67,15 @@ public record StartDecision(List<Obstacle> obstacles) {
 
   /// @throws IOException with the reason if the node must not start
   public void requireStartable() throws IOException {
-    requireNone(kind -> kind != Obstacle.Kind.RIVAL);
-  }
-
-  /// @throws IOException with the reason if the node must not take part in a recovery
-  public void requireRecoverable() throws IOException {
-    requireNone(kind -> kind == Obstacle.Kind.REPLACED);
-  }
-
-  private void requireNone(Predicate<Obstacle.Kind> isFatal) throws IOException {
     for (Obstacle each : obstacles) {
-      if (isFatal.test(each.kind())) {
+      if (each.kind() != Obstacle.Kind.RIVAL) {
         throw new IOException(each.message());
       }
     }
+  }
+
+  /// Whether the directory shows that its node has met another recovery of its cluster. Blocks.
+  public static boolean isContested(Disk disk) throws IOException {
+    return !RecoveryFence.obstacles(disk).isEmpty();
   }
 }

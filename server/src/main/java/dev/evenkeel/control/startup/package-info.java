@@ -8,7 +8,8 @@
 ///    [RecoveryFence] and [SelfFencing] stop it, and leave an [Obstacle] for the next start.
 /// 3. Once its cluster has accepted it, the node records its [Place].
 ///
-/// Only `evenkeel unblock` removes an obstacle.
+/// Only `evenkeel unblock` or `evenkeel recover` removes an obstacle. `control.epoch` handles a
+/// copy of the whole cluster.
 @NullMarked
 package dev.evenkeel.control.startup;
 

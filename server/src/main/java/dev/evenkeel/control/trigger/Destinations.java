@@ -10,7 +10,6 @@ import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.Symptom;
-import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +50,6 @@ public final class Destinations {
   private final Triggers triggers;
   private final TriggerContext context;
   private final Catalogue catalogue;
-  private final BooleanSupplier mayAct;
   private final TableSelection tables;
   private final BackgroundTask task =
       BackgroundTask.onDemand("kinesis-destinations", this::advanceAll);
@@ -64,12 +61,10 @@ public final class Destinations {
 
   private volatile Supplier<Duration> transitionTime = () -> Duration.ZERO;
 
-  /// @param mayAct whether this cluster is known not to be a copy; blocks
-  Destinations(Triggers triggers, TriggerContext context, BooleanSupplier mayAct) {
+  Destinations(Triggers triggers, TriggerContext context) {
     this.triggers = triggers;
     this.context = context;
     this.catalogue = context.region().catalogue();
-    this.mayAct = mayAct;
     this.tables =
         catalogue.select(table -> !table.derivedState().streams().destinations().isEmpty());
   }
@@ -136,24 +131,6 @@ public final class Destinations {
     return symptoms;
   }
 
-  /// Ends every destination of a cluster that has turned out to be a copy. Blocks.
-  void disableAll(String reason) {
-    catalogue.refresh();
-    for (Table table : tables.tables()) {
-      catalogue.change(
-          table.name(),
-          now -> {
-            @Nullable KinesisDestination destination = now.derivedState().streams().destination();
-            return destination == null
-                ? now
-                : now.withDerivedState(it ->
-                    it.withDestination(
-                        destination.with(Status.DISABLED, reason, context.nowMillis())));
-          });
-    }
-    triggers.store().all().stream().filter(Trigger::isDestination).forEach(this::delete);
-  }
-
   private void advanceAll() throws InterruptedException {
     List<Trigger> running =
         triggers.store().all().stream()
@@ -165,7 +142,7 @@ public final class Destinations {
       return;
     }
     task.wakeAfter(isChanging ? POLL_INTERVAL : IDLE_INTERVAL);
-    if (!context.region().isSystemLeader() || !mayAct.getAsBoolean()) {
+    if (!context.region().isSystemLeader()) {
       return;
     }
     // A trigger that is newer than this process's catalogue would seem to have no destination.
@@ -311,7 +288,7 @@ public final class Destinations {
       return;
     }
     // The status is read afterwards, so that it has the losses among the last records.
-    boolean isDrained = isDrained(trigger);
+    boolean isDrained = triggers.isDrained(trigger);
     TriggerStatus status = triggers.status(trigger);
     if (isDrained) {
       finish(table, destination, Status.DISABLED, status.losses());
@@ -330,22 +307,6 @@ public final class Destinations {
           Status.DISABLED,
           "The last changes may have expired before their delivery");
     }
-  }
-
-  /// Whether the trigger has delivered all of a hidden stream that has ended.
-  private boolean isDrained(Trigger trigger) throws IOException {
-    @Nullable TableStream stream = context.streams().findRetained(trigger.streamArn());
-    // The children of a split can have records before the catalogue lists them.
-    if (stream == null || !stream.table().schema().partitioning().planned().isEmpty()) {
-      return false;
-    }
-    CheckpointTable checkpoints = new CheckpointTable(context, trigger);
-    for (long group : stream.groups()) {
-      if (!(checkpoints.get(stream.shardId(group)) instanceof Position.Finished)) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private void finish(Table table, KinesisDestination seen, Status status, String problem) {
@@ -386,7 +347,7 @@ public final class Destinations {
       if (!isLossShown(trigger.modifiedMillis())) {
         delete(trigger);
       }
-    } else if (isDrained(trigger)) {
+    } else if (triggers.isDrained(trigger)) {
       end(trigger, triggers.status(trigger).losses());
     } else if (context.streams().findRetained(trigger.streamArn()) == null) {
       // This also ends the trigger of a table that was deleted during a split, whose children it

@@ -196,7 +196,7 @@ final class ShardWorker implements Runnable {
         return null;
       }
       if (!seen.claim().equals(own)
-          && runner.guard.isLive(seen.claim().node(), seen.claim().run())
+          && runner.context.hosts().isLive(seen.claim().node(), seen.claim().run())
           && context.monotonicMillis() < deadline) {
         context.telemetry().probes().hit("trigger.claim-awaited");
         pause(CLAIM_POLL);

@@ -4,7 +4,7 @@ import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.availability.InternalTables;
-import dev.evenkeel.control.membership.CopyGuard;
+import dev.evenkeel.control.membership.Hosts;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.frontend.api.Arns;
@@ -26,6 +26,7 @@ public record TriggerContext(
     RequestRouter router,
     SystemTable system,
     RegionHistory history,
+    Hosts hosts,
     StreamReader streams,
     Arns arns,
     Bucket.Resolver buckets) {
@@ -48,11 +49,6 @@ public record TriggerContext(
 
   public String functionArn(Trigger trigger) {
     return arns.of("lambda", "function:" + trigger.function());
-  }
-
-  public CopyGuard.Context identity() {
-    return new CopyGuard.Context(
-        region, system, history, options.fingerprint(), environment.clock());
   }
 
   /// Returns the claim of this process's workers.

@@ -8,14 +8,12 @@ import java.time.Duration;
 ///
 /// @param timeout how long the transport lets a call take
 /// @param concurrency the maximum number of calls that this process makes to one function at once
-/// @param fingerprint differs between this process's data directory and any copy of it
 /// @param kinesis has the data streams of Kinesis destinations
 /// @param queues has the queues for reports of discarded batches
 public record TriggerOptions(
     FunctionTransport functions,
     Duration timeout,
     int concurrency,
-    String fingerprint,
     ServiceTransport kinesis,
     ServiceTransport queues) {
   public static final TriggerOptions NONE =
@@ -23,7 +21,6 @@ public record TriggerOptions(
           FunctionTransport.NONE,
           Duration.ofMinutes(1),
           1,
-          "",
           ServiceTransport.NONE,
           ServiceTransport.NONE);
 }

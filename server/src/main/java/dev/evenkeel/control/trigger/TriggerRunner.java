@@ -1,6 +1,5 @@
 package dev.evenkeel.control.trigger;
 
-import dev.evenkeel.control.membership.CopyGuard;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.stream.LossHandler;
 import dev.evenkeel.data.stream.Position;
@@ -35,7 +34,6 @@ final class TriggerRunner implements Runnable {
 
   final TriggerContext context;
   final Trigger trigger;
-  final CopyGuard guard;
   final CheckpointTable checkpoints;
   final EventFilter filter;
   final RecordJson json;
@@ -65,12 +63,10 @@ final class TriggerRunner implements Runnable {
   /// @param led the active partition whose leader owns the shard
   private record Owned(long group, long led) {}
 
-  TriggerRunner(
-      TriggerContext context, Trigger trigger, CopyGuard guard, Semaphore calls, Semaphore reads) {
+  TriggerRunner(TriggerContext context, Trigger trigger, Semaphore calls, Semaphore reads) {
     this.reads = reads;
     this.context = context;
     this.trigger = trigger;
-    this.guard = guard;
     this.calls = calls;
     this.checkpoints = new CheckpointTable(context, trigger);
     this.filter = EventFilter.of(trigger.delivery().filters());

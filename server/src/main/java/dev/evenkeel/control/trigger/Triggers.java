@@ -2,11 +2,13 @@ package dev.evenkeel.control.trigger;
 
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.catalogue.TriggerStore;
-import dev.evenkeel.control.membership.CopyGuard;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.InternalTable;
+import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.monitoring.Symptom;
+import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.StreamConsumer;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Backoff;
@@ -15,6 +17,7 @@ import dev.evenkeel.platform.telemetry.Metric;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.stream.LocalStream;
+import dev.evenkeel.service.stream.TableStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The triggers of a region, as one process runs and reports them. Thread-safe.
 public final class Triggers implements AutoCloseable {
-  private static final String HOSTS = "trigger-hosts";
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration STATUS_INTERVAL = Duration.ofSeconds(10);
@@ -52,7 +54,6 @@ public final class Triggers implements AutoCloseable {
 
   private final TriggerContext context;
   private final TriggerStore store;
-  private final CopyGuard guard;
   private final Destinations destinations;
   private final BackgroundTask delivery = BackgroundTask.onDemand("triggers", this::updateRunners);
   private final BackgroundTask upkeep = BackgroundTask.onDemand("trigger-upkeep", this::maintain);
@@ -77,8 +78,7 @@ public final class Triggers implements AutoCloseable {
     long pages = context.environment().memory().heap().triggers().capacity() / PAGE_HEAP_BYTES;
     this.reads = new Semaphore(Math.clamp(pages, 2, READS_MAX), true);
     this.store = new TriggerStore(context.system());
-    this.guard = new CopyGuard(context.identity(), HOSTS, this::onCopy);
-    this.destinations = new Destinations(this, context, guard::check);
+    this.destinations = new Destinations(this, context);
   }
 
   public Destinations destinations() {
@@ -111,9 +111,6 @@ public final class Triggers implements AutoCloseable {
           }
         };
     context.telemetry().collect("triggers", this::metrics);
-    if (table.isEmpty()) {
-      guard.precedeUse();
-    }
     table.onChange(startIfUsed);
     startIfUsed.run();
   }
@@ -122,7 +119,7 @@ public final class Triggers implements AutoCloseable {
     context
         .region()
         .catalogue()
-        .onItemChange(key -> key.startsWith(TriggerStore.PREFIX) || key.equals(HOSTS), this::wake);
+        .onItemChange(key -> key.startsWith(TriggerStore.PREFIX), this::wake);
     for (StorageNode node : context.region().localNodes()) {
       node.addChangeListener(this::onChanges);
     }
@@ -146,8 +143,6 @@ public final class Triggers implements AutoCloseable {
   /// Must be called before a trigger is stored or enabled. Blocks.
   public void prepare() {
     context.tables().create(InternalTable.TRIGGERS, 1);
-    // A copy that was noticed later would disable the trigger again.
-    var _ = guard.check();
   }
 
   /// Adds a trigger from the archive of another cluster, in the disabled state. Blocks.
@@ -213,7 +208,7 @@ public final class Triggers implements AutoCloseable {
           trigger,
           shards,
           hasStream,
-          claim -> guard.isLive(claim.node(), claim.run()),
+          claim -> context.hosts().isLive(claim.node(), claim.run()),
           context.nowMillis());
     } catch (IOException e) {
       throw ApiException.internal(String.valueOf(e.getMessage()));
@@ -221,9 +216,8 @@ public final class Triggers implements AutoCloseable {
   }
 
   private void updateRunners() {
-    boolean mayDeliver = guard.check();
     List<Trigger> all = store.all();
-    List<Trigger> wanted = mayDeliver ? all.stream().filter(Trigger::isActive).toList() : List.of();
+    List<Trigger> wanted = all.stream().filter(Trigger::isActive).toList();
     runners.values().removeIf(TriggerRunner::hasEnded);
     Set<Trigger> current = new HashSet<>(wanted);
     for (TriggerRunner runner : runners.values()) {
@@ -251,7 +245,7 @@ public final class Triggers implements AutoCloseable {
     Semaphore permits =
         calls.computeIfAbsent(
             trigger.function(), _ -> new Semaphore(context.options().concurrency(), true));
-    TriggerRunner runner = new TriggerRunner(context, trigger, guard, permits, reads);
+    TriggerRunner runner = new TriggerRunner(context, trigger, permits, reads);
     runners.put(trigger.uuid(), runner);
     context
         .tasks()
@@ -284,7 +278,7 @@ public final class Triggers implements AutoCloseable {
     }
   }
 
-  /// Completes a deletion, or a start whose request has failed.
+  /// Completes a deletion, a start whose request has failed, or the change to a new stream.
   private void finishChange(Trigger trigger) throws IOException, InterruptedException {
     if (!context.region().peers().trustedTime().hasLasted(trigger.modifiedMillis(), SETTLED)) {
       return;
@@ -297,7 +291,41 @@ public final class Triggers implements AutoCloseable {
         && (trigger.state() == Trigger.State.ENABLED || trigger.positions().generation() == 0)) {
       var _ = beginOnce(trigger);
       wake();
+    } else if (trigger.isActive() && !trigger.isDestination()) {
+      followReplacedStream(trigger);
     }
+  }
+
+  /// A fork replaces each stream. The trigger first delivers the rest of the old one.
+  private void followReplacedStream(Trigger trigger) throws IOException {
+    @Nullable Table table = context.region().catalogue().find(trigger.table());
+    @Nullable StreamSettings successor =
+        table == null ? null : table.derivedState().streams().successor(label(trigger));
+    if (table != null && successor != null && isDrained(trigger)) {
+      String arn = TableStream.arn(table.arn(), successor.label());
+      store.change(trigger.uuid(), it -> it.equals(trigger) ? it.rewound(arn) : it);
+      wake();
+    }
+  }
+
+  private static String label(Trigger trigger) {
+    return trigger.streamArn().substring(trigger.streamArn().lastIndexOf('/') + 1);
+  }
+
+  /// Whether a trigger has delivered all of a stream that has ended. Blocks.
+  boolean isDrained(Trigger trigger) throws IOException {
+    @Nullable TableStream stream = context.streams().findRetained(trigger.streamArn());
+    // The children of a split can have records before the catalogue lists them.
+    if (stream == null || !stream.table().schema().partitioning().planned().isEmpty()) {
+      return false;
+    }
+    CheckpointTable checkpoints = new CheckpointTable(context, trigger);
+    for (long group : stream.groups()) {
+      if (!(checkpoints.get(stream.shardId(group)) instanceof Position.Finished)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// Returns the symptoms as of a few seconds ago. Does not block.
@@ -347,26 +375,5 @@ public final class Triggers implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private void onCopy(boolean isRecovered) {
-    String reason =
-        isRecovered
-            ? "The cluster was recovered from the loss of a quorum"
-            : "The cluster runs on copied data directories";
-    store.mappings().forEach(trigger -> disable(trigger.uuid(), isRecovered, reason));
-    destinations.disableAll(reason);
-  }
-
-  /// A recovery may have cut a partition's log below a checkpoint, so the trigger begins again.
-  private void disable(String uuid, boolean isRecovered, String reason) {
-    store.change(
-        uuid,
-        trigger -> {
-          Trigger next = isRecovered ? trigger.rewound(trigger.streamArn()) : trigger;
-          return trigger.state() == Trigger.State.ENABLED
-              ? next.with(Trigger.State.DISABLED, reason, context.nowMillis())
-              : next;
-        });
   }
 }

@@ -24,7 +24,7 @@
 ///   Every write is conditional on the claim, so a former owner cannot move the checkpoint.
 /// * Records are in memory only during a call, and each trigger has a part of the memory that no
 ///   other can take. A failing function, stream or queue therefore delays only its own deliveries.
-/// * No worker starts before `CopyGuard` has established that this cluster is not a copy.
+/// * No worker starts in a copy of the cluster; see `control.epoch`.
 ///
 /// A cluster without triggers runs no task of this package. The first trigger creates the internal
 /// table of the checkpoints, and that table starts the tasks.

@@ -128,9 +128,10 @@ public record GlobalDefinition(
     return withMembers(replicas.stream().filter(each -> each.number != replica.number).toList());
   }
 
-  /// Makes every link owe a pass, and cancels planned removals.
-  public GlobalDefinition refilling() {
-    return withMembers(replicas.stream().map(each -> each.with(Departure.NONE)).toList());
+  /// Returns the same table with other replicas, under another generation.
+  GlobalDefinition at(long otherGeneration, List<Replica> next) {
+    return new GlobalDefinition(
+        id, otherGeneration, membership, capacityGeneration, nextNumber, next, settings);
   }
 
   /// Removes the replicas of lost regions, and cancels planned removals.

@@ -1,7 +1,10 @@
 package dev.evenkeel.data.model;
 
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A table's state as a replica of a global table.
@@ -41,6 +44,39 @@ public record GlobalTable(
   public boolean isMember() {
     GlobalDefinition.@Nullable Replica listed = definition.find(self.number());
     return listed != null && (!listed.isCreated() || listed.table() == self.table());
+  }
+
+  /// Whether the replica is from an earlier epoch of its region; see [#outdated].
+  public boolean isOutdated() {
+    return !isMember() && definition.generation() == 0;
+  }
+
+  /// Returns this replica in a new epoch of its region.
+  ///
+  /// The peers count on acknowledgements that it may have lost, so it is no longer a member. They
+  /// still list it until an operator decides. Its definition therefore has generation 0, which no
+  /// region adopts, and `applied` remembers the last real one.
+  public GlobalTable outdated() {
+    long last = definition.generation();
+    return !isMember() || isRegional()
+        ? this
+        : new GlobalTable(
+            definition.at(0, peers()),
+            self.with(GlobalDefinition.Departure.NONE),
+            Phase.ACTIVE,
+            last,
+            last,
+            isProtected);
+  }
+
+  /// Makes an outdated replica a member again, without the replicas of some regions.
+  public GlobalTable promoted(Collection<String> lost) {
+    List<GlobalDefinition.Replica> all =
+        Stream.concat(Stream.of(self), peers().stream())
+            .sorted(Comparator.comparingInt(GlobalDefinition.Replica::number))
+            .toList();
+    return new GlobalTable(
+        definition.at(applied, all).withoutLost(lost), self, phase, applied, settled, isProtected);
   }
 
   /// Whether all other replicas have left.

@@ -14,7 +14,7 @@ public record Replication(long id, int self, long membership, List<Integer> peer
     /// The replica is new and incomplete.
     FILLING,
     WRITABLE,
-    /// The replica is leaving its global table, or has been removed from it.
+    /// The replica is outdated, is leaving its global table, or has been removed from it.
     READ_ONLY
   }
 

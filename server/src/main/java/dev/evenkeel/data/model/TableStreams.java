@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,39 @@ public record TableStreams(
         kept,
         metadata,
         destinations);
+  }
+
+  /// Continues the current stream under a new label, with the same tags and policy.
+  ///
+  /// @param millis later than the start of every stream so far
+  public TableStreams replaced(long millis) {
+    StreamSettings before = Objects.requireNonNull(current);
+    TableStreams next = with(before.view(), millis);
+    String label = Objects.requireNonNull(next.current).label();
+    ResourceMetadata kept = metadata(before.label());
+    @Nullable ResourcePolicy policy = kept.policy();
+    return next.withMetadata(
+        label,
+        kept.withPolicy(
+            policy == null
+                ? null
+                : new ResourcePolicy(
+                    policy.document().replace(before.label(), label),
+                    policy.revision(),
+                    policy.principalIds())));
+  }
+
+  /// Returns the stream that has [#replaced] the given one, or null if it has not ended in that
+  /// way.
+  public @Nullable StreamSettings successor(String label) {
+    return ended.stream()
+        .filter(former -> former.settings.label().equals(label))
+        .flatMap(former ->
+            all(0).stream()
+                .filter(later -> !later.label().equals(label))
+                .filter(later -> createdMillis(later.label()) == former.endedMillis))
+        .findFirst()
+        .orElse(null);
   }
 
   /// Forgets the streams that are no longer readable, with their tags and policies.

@@ -23,8 +23,9 @@ public record ClusterId(String region, int recoveries, String plan) {
         : new ClusterId(text, 0, "");
   }
 
-  public ClusterId recoveredBy(String nextPlan) {
-    return new ClusterId(region, recoveries + 1, nextPlan);
+  /// @param skipped how many later recoveries this one replaces too
+  public ClusterId recoveredBy(String nextPlan, int skipped) {
+    return new ClusterId(region, recoveries + skipped + 1, nextPlan);
   }
 
   /// Whether a recovery has replaced the other cluster with this one.
@@ -43,7 +44,7 @@ public record ClusterId(String region, int recoveries, String plan) {
   public String asRival() {
     return "writes are rejected, because other nodes were recovered separately, with plan "
         + plan
-        + "; stop one side and rescue its tables with 'evenkeel dump', then stop the other and run 'evenkeel unblock' on its nodes";
+        + "; stop one side and rescue its tables with 'evenkeel dump', then stop the other and run 'evenkeel recover' on its nodes again";
   }
 
   @Override

@@ -23,7 +23,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a starting node needs access keys, and makes sure that it has them.
@@ -128,10 +130,11 @@ public final class AccessRules {
 
   /// Returns the endpoint's state until the node has started. A router, or a node with an initial
   /// key, may not have its keys yet, and must not accept anonymous requests meanwhile.
-  public Starting starting(AccessKeys keys, Topology topology, Diagnostics diagnostics) {
+  public Starting starting(
+      AccessKeys keys, Supplier<Optional<String>> waitingFor, Diagnostics diagnostics) {
     boolean expectsKeys = requiresKeys() || settings.isRouterOnly() || initialKey() != null;
     return new Starting(
-        topology::waitingFor,
+        waitingFor,
         settings.get(SecuritySettings.PRIVATE_MONITORING),
         Principals.ofKeyFile(keys),
         () -> expectsKeys || isClosedBy(keys),

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 ///                   releases before version 3 know only format 1
 /// cluster           the [ClusterIdentity]: its stage and ID; missing before version 3
 /// alarm-receivers   see [ReceiverFile]
+/// copy              present while the cluster is a stopped copy; see `ForkNotice`
 /// place             see `Place`
 /// restore-request   see [PendingRestore]
 /// reset             present while a reset deletes the data

@@ -128,6 +128,7 @@ public record RecoveryFiles(DataDirectory directory) {
       DurableDirectories.create(old);
       List<Path> files = new ArrayList<>(ofQuarantine());
       Quarantine.CONTENTS.forEach(name -> files.add(path(name)));
+      StartDecision.CONTESTS.forEach(name -> files.add(path(name)));
       files.add(path(DataDirectory.CLUSTER));
       for (Path file : files) {
         move(file, old.resolve(file.getFileName()));

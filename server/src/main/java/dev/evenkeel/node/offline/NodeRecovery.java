@@ -7,6 +7,7 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.control.recovery.Remains;
 import dev.evenkeel.control.recovery.Reports;
+import dev.evenkeel.control.startup.StartDecision;
 import dev.evenkeel.engine.storage.ClosedStore;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
@@ -78,7 +79,8 @@ public final class NodeRecovery implements Survivor {
     DataDirectory directory = lifecycle.add(DataDirectory.open(settings.dataDirectory()));
     this.files = new RecoveryFiles(directory);
     this.home = directory.path();
-    new DirectoryStart(directory, settings).decide().requireRecoverable();
+    // This fails if the directory is that of another node.
+    var _ = new DirectoryStart(directory, settings).decide();
     DirectoryStart.requireSameArchive(settings);
     files.requireRecoverable();
     this.temporary = createTemporary();
@@ -151,7 +153,10 @@ public final class NodeRecovery implements Survivor {
     String name = "node " + member.number();
     @Nullable ItemStore current = store(home);
     String id = clusterOf(current, cluster);
-    List<Remains> all = new ArrayList<>(List.of(new Remains(name, id, identity, disk, current)));
+    List<Remains> all =
+        new ArrayList<>(
+            List.of(
+                new Remains(name, id, identity, StartDecision.isContested(disk), disk, current)));
     for (Path path : files.quarantined()) {
       @Nullable ItemStore store = store(path);
       // A node also quarantines a cluster that it has bootstrapped by mistake.
@@ -161,6 +166,7 @@ public final class NodeRecovery implements Survivor {
                 name + " (" + path.getFileName() + ")",
                 clusterOf(store, id),
                 0,
+                false,
                 RealEnvironment.diskAt(path),
                 store));
       }

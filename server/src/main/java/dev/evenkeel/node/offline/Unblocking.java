@@ -9,7 +9,6 @@ import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.DirectoryStart;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.directory.Quarantine;
-import dev.evenkeel.node.directory.RecoveryFiles;
 import dev.evenkeel.node.directory.RosterFile;
 import dev.evenkeel.node.wiring.ArchiveWiring;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -82,10 +81,6 @@ public final class Unblocking {
               () -> delete(restore)));
     }
     steps.addAll(checkZones());
-    if (obstacles.stream().noneMatch(each -> each.kind() == Obstacle.Kind.REPLACED)
-        && isFenced(steps.isEmpty())) {
-      steps.add(check(Obstacle.Kind.REPLACED, () -> {}));
-    }
     return steps;
   }
 
@@ -102,23 +97,10 @@ public final class Unblocking {
     NodePorts ports = new NodePorts(directory.path(), member, stopped);
     List<Integer> self = List.of(member.number());
     return switch (kind) {
-      case REPLACED -> {
-        ports.requireStoppedExcept(
-            self, "stop all nodes of both the recovered and the original cluster");
-        Change unfence = Objects.requireNonNullElse(findFence(), () -> {});
-        yield new Step(
-            "This node's own cluster continues, WITHOUT the writes that the recovered cluster has accepted. Rescue those with 'evenkeel dump', and start the recovered nodes only with empty directories.",
-            () -> {
-              unfence.apply();
-              removal.apply();
-            });
-      }
-      case RIVAL -> {
-        ports.requireStoppedExcept(self, "stop all nodes of both sides");
-        yield new Step(
-            "This side accepts writes again, WITHOUT those of the other side. Rescue those with 'evenkeel dump', and start the other side's nodes only with empty directories.",
-            removal);
-      }
+      case REPLACED, RIVAL ->
+          throw new IOException(
+              "another recovery has taken place, which cannot be undone. To continue with these nodes"
+                  + " instead, stop all nodes and run 'evenkeel recover' on them");
       case RECOVERING -> {
         yield new Step(
             "The recovery is cancelled on this node. Delete its report on all survivors, and confirm no plan that uses it."
@@ -144,7 +126,9 @@ public final class Unblocking {
   /// Returns a warning if the archive cannot show whether a plan was confirmed, or an empty string.
   private String checkUnconfirmed() throws IOException {
     try {
-      if (findFence() == null) {
+      @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
+      ClusterId own = ClusterId.parse(DataDirectory.readCluster(directory.path()).id());
+      if (archive == null || own.region().isEmpty() || !FencedArchive.excludes(archive, own)) {
         return "";
       }
     } catch (IOException e) {
@@ -153,38 +137,6 @@ public final class Unblocking {
     }
     throw new IOException(
         "the archive shows that a survivor has confirmed a plan; confirm it here too");
-  }
-
-  /// A node that has not run since a recovery has no record of it, but would find it in the archive
-  /// and stop.
-  ///
-  /// @param isOnlyCause whether nothing else blocks the node. An unavailable archive must not keep
-  ///   the operator from removing other obstacles.
-  private boolean isFenced(boolean isOnlyCause) throws IOException {
-    try {
-      return settings.member() != null
-          && new RecoveryFiles(directory).confirmed() == null
-          && findFence() != null;
-    } catch (IOException e) {
-      if (isOnlyCause) {
-        throw new IOException(
-            "nothing in the directory blocks this node, but the archive cannot be checked for a recovery: "
-                + e.getMessage(),
-            e);
-      }
-      return false;
-    }
-  }
-
-  /// Returns the change that gives the archive back to this node's cluster, or null if no recovery
-  /// has taken it.
-  private @Nullable Change findFence() throws IOException {
-    @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
-    ClusterId own = ClusterId.parse(DataDirectory.readCluster(directory.path()).id());
-    if (archive == null || own.region().isEmpty() || !FencedArchive.excludes(archive, own)) {
-      return null;
-    }
-    return () -> FencedArchive.fence(archive, own);
   }
 
   /// Finds the zones of a single process that are marked as damaged, but have their intact files

@@ -130,7 +130,7 @@ public final class ArchiveWiring {
             base.catalogue,
             base.startupState.archiveRecords(),
             options.log,
-            base.options.triggers().fingerprint());
+            base.options.epoch().fingerprint());
     this.space = new SpaceMonitor(options.objects, environment.clock());
     this.guard = new ArchiveGuard(setup, space, options.isChangeConfirmed);
     guard.requireStartable();

@@ -54,11 +54,7 @@ final class BackupWiring {
     this.archiving = archiving;
     this.autoadmin = autoadmin;
     this.triggers = triggers;
-    this.transfers =
-        new TransferWiring(
-            new TransferStore(
-                base.system, base.options.retention().tokens(), base.nodes::trustedTime),
-            triggers.context().identity());
+    this.transfers = new TransferWiring(base.transfers);
   }
 
   TransferStore transfers() {
@@ -72,7 +68,8 @@ final class BackupWiring {
   ScheduleRunner startSchedules(TableService tables) {
     ScheduleRunner schedules =
         new ScheduleRunner(
-            triggers.context().identity(),
+            base.region,
+            base.system,
             new BackupActions(tables, backupArchive()),
             tables.ids()::next);
     base.runner.start(schedules.task());

@@ -2,6 +2,7 @@ package dev.evenkeel.node.wiring;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.epoch.EpochOptions;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.UpdateReadiness;
 import dev.evenkeel.control.health.VerdictService;
@@ -103,6 +104,7 @@ public final class Database implements AutoCloseable {
       Iam.Options iam,
       GlobalWiring.Options global,
       TriggerOptions triggers,
+      EpochOptions epoch,
       VectorMemory.Limits vectors,
       Backoff crashPauses,
       @Nullable TestSession testSession,

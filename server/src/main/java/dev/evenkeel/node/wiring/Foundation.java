@@ -4,10 +4,14 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.JobPaceStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.epoch.EpochContext;
+import dev.evenkeel.control.epoch.EpochGate;
 import dev.evenkeel.control.jobs.JobConditions;
 import dev.evenkeel.control.membership.ClientTraffic;
+import dev.evenkeel.control.membership.Hosts;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.memory.HeapLimits;
@@ -23,6 +27,7 @@ import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.vector.VectorMemory;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /// The components on which every feature is built: the storage nodes, the router, the catalogue and
 /// the threads for background work.
@@ -44,6 +49,9 @@ final class Foundation {
   final RetentionWiring retention;
   final Catalogue catalogue;
   final RegionView region;
+  final Hosts hosts;
+  final TransferStore transfers;
+  final EpochGate gate;
   final Heap heap;
   final HeapLimits room;
   final CatalogueRefresher refresher;
@@ -54,7 +62,7 @@ final class Foundation {
   final JobPaceStore paces;
   final BackgroundScheduler scheduler;
 
-  /// Blocks until the system partition responds.
+  /// Blocks until the system partition responds, and the cluster is not a stopped copy.
   ///
   /// @param lifecycle takes ownership of everything that is started
   Foundation(
@@ -76,6 +84,9 @@ final class Foundation {
     this.catalogue = startupState.catalogue();
     this.testing = new TestWiring(environment, catalogue, nodes, options);
     this.region = new RegionView(nodes, zones, catalogue);
+    this.hosts = new Hosts(region, system, startupState.history());
+    this.transfers = new TransferStore(system, options.retention().tokens(), nodes::trustedTime);
+    this.gate = passGate();
     this.lifecycle = lifecycle;
     this.heap = environment.memory().heap();
     this.room = HeapLimits.start(region, system, heap, lifecycle);
@@ -93,6 +104,27 @@ final class Foundation {
             new VectorMemory(environment, options.telemetry(), scheduler, options.vectors()));
     nodes.forEach(node -> node.shareWith(scheduler, vectors));
     this.refresher = new CatalogueRefresher(environment, catalogue);
+  }
+
+  private EpochGate passGate() throws IOException {
+    ArchiveWiring.@Nullable Options archive = options.archive();
+    EpochGate passed =
+        new EpochGate(
+            new EpochContext(
+                environment,
+                options.epoch(),
+                region,
+                system,
+                startupState.history(),
+                hosts,
+                transfers,
+                archive != null && archive.log().archivesAll() ? archive.objects() : null,
+                isMultiProcess));
+    passed.pass();
+    // The wait may have been long, and may have ended with a new timeline.
+    catalogue.refresh();
+    startupState.archiveRecords().refresh();
+    return passed;
   }
 
   private BackgroundScheduler startScheduler(CrashGuard crashes) {

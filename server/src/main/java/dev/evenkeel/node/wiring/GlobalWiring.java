@@ -27,7 +27,6 @@ import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.RegionContext;
-import dev.evenkeel.service.globaltable.peer.Fences;
 import dev.evenkeel.service.globaltable.peer.PairedRegion;
 import dev.evenkeel.service.globaltable.peer.Pairing;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
@@ -85,8 +84,7 @@ public final class GlobalWiring {
             options.sending,
             catalogue,
             base.router,
-            client,
-            new Fences(base.system));
+            client);
     this.tables =
         new GlobalTables(
             new RegionContext(

@@ -2,8 +2,6 @@ package dev.evenkeel.node.wiring;
 
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.router.RequestRouter;
-import dev.evenkeel.control.jobs.BulkPutGuard;
-import dev.evenkeel.control.membership.CopyGuard;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
@@ -26,11 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// Connects exports, imports and bulk puts to the rest of a process.
 final class TransferWiring {
   private final TransferStore transfers;
-  private final BulkPutGuard guard;
 
-  TransferWiring(TransferStore transfers, CopyGuard.Context identity) {
+  TransferWiring(TransferStore transfers) {
     this.transfers = transfers;
-    this.guard = new BulkPutGuard(identity, transfers);
   }
 
   TransferStore store() {
@@ -40,11 +36,8 @@ final class TransferWiring {
   /// Returns what starts the tasks of a process that stores replicas.
   Consumer<ArchiveContext> worker(
       TaskRunner runner, Bucket.Resolver buckets, RequestRouter router, TableAdmission admission) {
-    BulkContext bulk = new BulkContext(router, new Admission(admission), guard::check);
-    return archive -> {
-      guard.start(runner);
-      new TransferWorker(archive, buckets, new TextFormats(), bulk).start(runner);
-    };
+    BulkContext bulk = new BulkContext(router, new Admission(admission));
+    return archive -> new TransferWorker(archive, buckets, new TextFormats(), bulk).start(runner);
   }
 
   private record Admission(TableAdmission tables) implements BulkContext.Admission {
@@ -70,7 +63,6 @@ final class TransferWiring {
         tables,
         policies,
         new TransferRequests(transfers, buckets, archive, tables.ids()),
-        archiving == null ? null : archiving.importErrors(),
-        guard::check);
+        archiving == null ? null : archiving.importErrors());
   }
 }

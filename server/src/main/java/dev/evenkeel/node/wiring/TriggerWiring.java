@@ -1,7 +1,5 @@
 package dev.evenkeel.node.wiring;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.config.IntegrationSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.autoadmin.Autoadmin;
@@ -9,7 +7,6 @@ import dev.evenkeel.control.trigger.TriggerContext;
 import dev.evenkeel.control.trigger.TriggerMeters;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.control.trigger.Triggers;
-import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.FunctionTransport;
 import dev.evenkeel.platform.environment.ServiceTransport;
@@ -29,24 +26,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Connects triggers to a node's settings and files.
+/// Connects triggers to a node's settings.
 public final class TriggerWiring {
   private static final Pattern AWS_HOST =
       Pattern.compile(".+\\.([a-z-]+-\\d+)\\.(?:vpce\\.)?(?:amazonaws\\.com(?:\\.cn)?|api\\.aws)");
 
   private TriggerWiring() {}
 
-  /// @param directory null if the process stores nothing
   /// @param lifecycle takes ownership of the connections to the functions
-  public static TriggerOptions options(
-      Settings settings, @Nullable DataDirectory directory, Lifecycle lifecycle)
-      throws IOException {
+  public static TriggerOptions options(Settings settings, Lifecycle lifecycle) throws IOException {
     Map<String, URI> urls = settings.get(IntegrationSettings.FUNCTIONS);
     Duration timeout = settings.get(IntegrationSettings.FUNCTION_TIMEOUT);
     FunctionTransport transport =
@@ -58,14 +51,10 @@ public final class TriggerWiring {
                     timeout,
                     Trust.withPublic(System.getenv()),
                     new Proxies(System.getenv())));
-    // A copy of a whole disk keeps the directory's fingerprint, but needs an archive of its own.
-    String archive = settings.isArchiveConfigured() ? settings.archive().toString() : "";
-    String place = (directory == null ? "" : directory.fingerprint()) + " " + archive;
     return new TriggerOptions(
         transport,
         timeout,
         settings.get(IntegrationSettings.FUNCTION_CONCURRENCY),
-        UUID.nameUUIDFromBytes(place.getBytes(UTF_8)).toString(),
         service(
             Signer.Service.KINESIS,
             settings.get(IntegrationSettings.KINESIS_STREAMS),
@@ -124,6 +113,7 @@ public final class TriggerWiring {
             base.router,
             base.system,
             base.startupState.history(),
+            base.hosts,
             new StreamReader(
                 base.catalogue,
                 autoadmin.deleted(),
@@ -131,7 +121,8 @@ public final class TriggerWiring {
                 base.nodes.peers().agreedTime(),
                 base.nodes::trustedTime,
                 base.options.retention().streams(),
-                base.heap.cache()),
+                base.heap.cache(),
+                base.startupState.history().epoch()),
             base.arns,
             buckets));
   }

@@ -103,8 +103,7 @@ final class Wiring {
     this.api = new ApiWiring(base, autoadmin, triggers, iam);
   }
 
-  Database start() {
-    TransactionService transactions = startTransactions();
+  Database start() throws IOException {
     NodeRegistry nodeRegistry = followRegion();
     Upgrades upgrades = followVersion(nodeRegistry);
     PolicyWarnings.of(base.catalogue)
@@ -112,6 +111,7 @@ final class Wiring {
     Propagator propagator = newPropagator();
     IndexWait indexWait = api.newIndexWait(propagator);
     startPartitionTasks(propagator, nodeRegistry);
+    TransactionService transactions = startTransactions();
     AdmissionWiring limits = new AdmissionWiring(base.environment, base.nodes, base.catalogue);
     TableAdmission admission = limits.start(base.runner, base::enforces, base.options.telemetry());
     TableService tables = api.newTableService();
@@ -254,14 +254,18 @@ final class Wiring {
     return service;
   }
 
-  /// Starts the tasks for global indexes, streams, autoadmin and TTL.
-  private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
+  /// Starts the tasks for global indexes, streams, autoadmin and TTL. Nothing may write items
+  /// before this returns, because the partitions may still be in the previous epoch.
+  private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry)
+      throws IOException {
     var shardLifetime = SettingsWiring.shardLifetime(base.live, base::isForDevelopment);
     List<Predicate<StorageReplica>> isConsumed =
         base.retention.start(base.runner, propagator, base.options.retention(), shardLifetime);
     if (base.storesReplicas()) {
       autoadmin.start(base.runner, nodeRegistry, isConsumed);
     }
+    base.gate.awaitPartitions();
+    base.runner.start(base.gate.task());
     var ttlDelay = base.live.follow(CapacitySettings.TTL_DELAY);
     base.retention.startExpiry(
         base.runner, base.router, base.scheduler, ttlDelay, base.testing, base::isForDevelopment);

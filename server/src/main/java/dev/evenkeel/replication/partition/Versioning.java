@@ -35,7 +35,7 @@ public record Versioning(
     return new WriteOutcome.Rejected(
         ApiException.of(
             ApiException.Kind.SERVICE_UNAVAILABLE,
-            "This replica rejects writes, because it is leaving its global table or has been removed from it"));
+            "This replica rejects writes, because it is leaving its global table, has been removed from it, or is outdated and needs 'evenkeel replicas rejoin'"));
   }
 
   static WriteOutcome notAPeer() {

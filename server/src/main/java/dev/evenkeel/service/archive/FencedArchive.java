@@ -61,27 +61,40 @@ public final class FencedArchive implements ObjectStore {
     }
   }
 
-  /// Fails if the cluster of another plan has already run.
-  public static void requireNoRival(ObjectStore objects, ClusterId planned) throws IOException {
+  /// Returns the ID that a recovery must have, so that the fence never moves back.
+  ///
+  /// @param planned the ID as far as the survivors know
+  /// @param mayReplace whether the recovery may replace a cluster that another plan has started
+  /// @throws IOException if it would do that without permission
+  public static ClusterId following(ObjectStore objects, ClusterId planned, boolean mayReplace)
+      throws IOException {
     ClusterId current = current(objects, planned);
-    if (excludes(current, planned) && ArchivedCopies.isClaimed(objects, current.plan())) {
+    if (current.plan().equals(planned.plan())) {
+      return current;
+    }
+    if (!excludes(current, planned)) {
+      return planned;
+    }
+    if (!mayReplace && ArchivedCopies.isClaimed(objects, current.plan())) {
       throw new IOException(
           "the archive shows that the cluster has already been recovered, with plan "
               + current.plan()
-              + "; pass the same reports as for that plan, or let this node join with an empty directory");
+              + "; pass the same reports as for that plan, or let this node join with an empty directory."
+              + " If that recovery was a mistake, start this node once, so that it stops as a former member, and repeat the command");
     }
+    return current.recoveredBy(planned.plan(), 0);
+  }
+
+  /// Returns a test for the clusters whose recovery release 0.6.0 has undone by moving the fence
+  /// back.
+  static Predicate<ClusterId> givenUp(ObjectStore objects, String region) throws IOException {
+    @Nullable ClusterId current = recorded(objects, region);
+    return cluster -> current != null && (cluster.replaces(current) || cluster.rivals(current));
   }
 
   /// Whether the archive shows that a recovery has replaced the cluster.
   public static boolean excludes(ObjectStore objects, ClusterId own) throws IOException {
     return excludes(current(objects, own), own);
-  }
-
-  /// Returns a test for the clusters of a region whose recovery the operator has given up, to
-  /// continue with an earlier or a rival cluster.
-  static Predicate<ClusterId> givenUp(ObjectStore objects, String region) throws IOException {
-    @Nullable ClusterId current = recorded(objects, region);
-    return cluster -> current != null && (cluster.replaces(current) || cluster.rivals(current));
   }
 
   private static boolean excludes(ClusterId current, ClusterId own) {

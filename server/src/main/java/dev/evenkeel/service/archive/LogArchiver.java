@@ -32,7 +32,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Archives the logs of partitions that have replicas in this process. Snapshots and compactions
@@ -64,13 +63,13 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
   private final ArchiveGuard guard;
   private final MessageHandler<ArchiveProgress> progressHandler;
   private final Clock clock;
-  private final RandomGenerator random;
+  private final TimelineConflict conflict;
   private final ArchiveFaults faults;
   private final ArchivedTables tables;
   private final ClockSteps steps;
   private final Semaphore snapshotBuffers;
 
-  /// Guards `claim` and the replacement of the session.
+  /// Guards `claim`, `conflict` and the replacement of the session.
   private final ReentrantLock lock = new ReentrantLock();
 
   private final BackgroundTask clockWatch =
@@ -126,7 +125,8 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
                 1,
                 SNAPSHOT_CONCURRENCY),
             true);
-    this.random = context.environment().entropy().stream("archive");
+    this.conflict =
+        new TimelineConflict(context, faults, context.environment().entropy().stream("archive"));
     this.caughtUpAt = clock.monotonicNanos();
     this.followedAt = caughtUpAt;
     this.archivedAt = caughtUpAt;
@@ -365,12 +365,13 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
   private ArchiveSession session() throws IOException {
     @Nullable ArchiveSession current = session;
     if (current != null && current.isEnded()) {
-      WriterClaim.startTimeline(context, faults, current.archive().region(), random);
+      conflict.resolve(current.archive().region());
       claim = null;
     }
     if (claim == null || !claim.archive().equals(context.archive()) || !claim.exists()) {
       claim = null;
-      WriterClaim acquired = WriterClaim.acquire(context, faults, random);
+      WriterClaim acquired = WriterClaim.acquire(context, conflict);
+      conflict.onClaimed();
       context.records().refresh();
       claim = acquired;
     }

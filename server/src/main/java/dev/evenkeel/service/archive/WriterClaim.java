@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.catalogue.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.random.RandomGenerator;
 
 /// The empty object with which a process marks a [Timeline] before it writes to it. Methods block.
 ///
@@ -18,9 +17,14 @@ record WriterClaim(RegionArchive archive, String name) {
   /// A delayed request may write a deleted claim again, so this many stay recorded per node.
   private static final int DELETED_RECORDED = 2;
 
-  /// Claims the current timeline, first starting a new one if it holds another history.
-  static WriterClaim acquire(ArchiveContext context, ArchiveFaults faults, RandomGenerator random)
-      throws IOException {
+  /// Reacts to another history in a timeline.
+  interface Conflict {
+    /// Returns only if the cluster has left the timeline.
+    void resolve(String timeline) throws IOException;
+  }
+
+  /// Claims the current timeline.
+  static WriterClaim acquire(ArchiveContext context, Conflict conflict) throws IOException {
     RegionHistory history = context.records().history();
     while (true) {
       RegionArchive archive =
@@ -31,7 +35,7 @@ record WriterClaim(RegionArchive archive, String name) {
       if (!hasForeignClaim(archive, listed, context.records()) && claim.write(context, listed)) {
         return claim;
       }
-      startTimeline(context, faults, archive.region(), random);
+      conflict.resolve(archive.region());
     }
   }
 
@@ -48,9 +52,7 @@ record WriterClaim(RegionArchive archive, String name) {
   }
 
   private static List<String> list(RegionArchive archive) throws IOException {
-    return Listing.numbers(archive.objects(), archive.layout().writers(), 2).stream()
-        .map(ArchiveLayout::joined)
-        .toList();
+    return TimelineWriters.in(archive.objects(), archive.region());
   }
 
   /// Returns false, and withdraws the claim, if there is a foreign one.
@@ -88,23 +90,6 @@ record WriterClaim(RegionArchive archive, String name) {
     next.remove(name);
     next.add(name);
     return next;
-  }
-
-  /// Starts a new timeline, unless another process has already replaced the given one.
-  static void startTimeline(
-      ArchiveContext context, ArchiveFaults faults, String previous, RandomGenerator random) {
-    context
-        .records()
-        .startTimeline(previous, random)
-        .ifPresent(next ->
-            faults.alarm(
-                ArchiveFaults.Kind.TIMELINE,
-                "timeline "
-                    + previous
-                    + " of the archive has history that this cluster did not write, because a data directory was copied; timeline "
-                    + next.id()
-                    + " starts with new snapshots, and earlier times can be restored only with --region-id "
-                    + previous));
   }
 
   boolean exists() throws IOException {

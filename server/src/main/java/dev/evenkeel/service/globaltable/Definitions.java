@@ -9,8 +9,10 @@ import dev.evenkeel.service.globaltable.peer.PairedRegion;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
 import dev.evenkeel.service.globaltable.peer.ScalingSetting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Changes the definition of a global table on behalf of a client or an operator. The coordinator
@@ -21,11 +23,12 @@ public final class Definitions {
   private final RegionContext region;
   private final Exchanges exchanges;
 
-  private final Fencing fencing;
+  private final StatusStore statuses;
   private final ReplicaScaling scaling;
 
-  Definitions(RegionContext region, Exchanges exchanges, Fencing fencing, ReplicaScaling scaling) {
-    this.fencing = fencing;
+  Definitions(
+      RegionContext region, Exchanges exchanges, StatusStore statuses, ReplicaScaling scaling) {
+    this.statuses = statuses;
     this.scaling = scaling;
     this.region = region;
     this.exchanges = exchanges;
@@ -74,7 +77,7 @@ public final class Definitions {
       propose(table, global, global.definition().plus(name, peer.regionId(), overrides));
       return;
     }
-    fencing.clear(table);
+    statuses.delete(table.id());
     GlobalTable alone = alone(table);
     GlobalTable next =
         alone.with(alone.definition().plus(name, peer.regionId(), overrides)).withSettingsApplied();
@@ -137,21 +140,13 @@ public final class Definitions {
       throw ApiException.validation(
           "Table "
               + table.name()
-              + " has been removed from its global table; delete it or disassociate it");
+              + (global.isOutdated()
+                  ? " is outdated; run 'evenkeel replicas rejoin'"
+                  : " has been removed from its global table; delete it or disassociate it"));
     }
     if (!global.isSettled()) {
       throw inUse(table);
     }
-    submit(table, global, next);
-  }
-
-  /// Starts the refill of this fenced replica. It does not wait for the previous change, which
-  /// cannot settle without the replica.
-  void refill(Table table, GlobalTable global) {
-    submit(table, global, global.definition().refilling());
-  }
-
-  private void submit(Table table, GlobalTable global, GlobalDefinition next) {
     if (global.isCoordinator()) {
       commit(table, next);
     } else {
@@ -166,7 +161,7 @@ public final class Definitions {
   }
 
   /// Issues a generation as the coordinator. The proposer has seen that the previous one is
-  /// settled, unless it starts a refill.
+  /// settled.
   void commit(Table table, GlobalDefinition next) {
     GlobalTable global = Objects.requireNonNull(table.derivedState().global());
     if (global.definition().equals(next)) {
@@ -180,9 +175,7 @@ public final class Definitions {
       }
       checkNotProtected(result.peer(), state.isDeletionProtected(), next);
     }
-    if (!next.equals(global.definition().refilling())) {
-      requireUpToDate(table, global, results);
-    }
+    requireUpToDate(results);
     region.change(
         table,
         own -> {
@@ -195,11 +188,11 @@ public final class Definitions {
         });
   }
 
-  /// @throws ApiException unless every region responds and has no refill ahead or in progress
+  /// @throws ApiException unless every region responds and has the settled definition
   void requireComplete(Table table, GlobalTable global) {
     List<Exchanges.Result> results = exchanges.withAll(table, global);
     results.forEach(Definitions::require);
-    requireUpToDate(table, global, results);
+    requireUpToDate(results);
     if (!global.isSettled()
         || results.stream()
             .anyMatch(result -> !require(result).definition().equals(global.definition()))) {
@@ -207,21 +200,14 @@ public final class Definitions {
     }
   }
 
-  private void requireUpToDate(Table table, GlobalTable global, List<Exchanges.Result> results) {
-    if (fencing.check(table, global, results) != null) {
-      throw fenced(global.self());
-    }
+  private static void requireUpToDate(List<Exchanges.Result> results) {
     for (Exchanges.Result result : results) {
-      if (result.isFenced()) {
-        throw fenced(result.peer());
+      if (result.isOutdated()) {
+        throw ApiException.of(
+            ApiException.Kind.RESOURCE_IN_USE,
+            "The global table cannot be changed: " + result.problem());
       }
     }
-  }
-
-  private static ApiException fenced(GlobalDefinition.Replica replica) {
-    return ApiException.of(
-        ApiException.Kind.RESOURCE_IN_USE,
-        "The global table cannot be changed: " + Fencing.problem(replica.region()));
   }
 
   private static void checkNotProtected(
@@ -250,19 +236,9 @@ public final class Definitions {
         throw ApiException.validation("Table " + table.name() + " has no other replica in " + name);
       }
     }
-    // Collect the latest definition, so that the removal follows everything that the survivors
-    // have.
-    boolean isComplete = seen.phase() != GlobalTable.Phase.FILLING;
-    GlobalDefinition latest = seen.definition();
-    for (GlobalDefinition.Replica peer : seen.peers()) {
-      if (!lost.contains(peer.region())) {
-        GlobalTable theirs = require(exchanges.with(peer, table, seen));
-        isComplete |= theirs.phase() != GlobalTable.Phase.FILLING;
-        latest =
-            theirs.definition().generation() > latest.generation() ? theirs.definition() : latest;
-      }
-    }
-    if (!isComplete) {
+    Survivors survivors = survey(table, seen, lost);
+    GlobalDefinition latest = survivors.latest;
+    if (!survivors.isComplete) {
       GlobalTable removed =
           seen.with(latest.withoutLost(List.of(seen.self().region())))
               .with(GlobalTable.Phase.ACTIVE);
@@ -272,14 +248,64 @@ public final class Definitions {
       return false;
     }
     boolean isRemoved = latest.replicas().stream().noneMatch(each -> lost.contains(each.region()));
-    install(table, seen.with(isRemoved ? latest : latest.withoutLost(lost)));
+    install(table, seen.with(isRemoved ? latest : latest.withoutLost(lost)), survivors.outdated);
     return true;
+  }
+
+  /// Replaces a peer's outdated replica with a new one in the same region. Both happen in one
+  /// generation, so that only a region that is still listed can add itself.
+  void readmit(Table table, int number) {
+    GlobalTable seen = Objects.requireNonNull(table.global());
+    String name = Objects.requireNonNull(seen.definition().find(number)).region();
+    Survivors survivors = survey(table, seen, List.of(name));
+    GlobalDefinition.@Nullable Replica former = survivors.latest.find(number);
+    if (former == null || !survivors.isComplete) {
+      throw inUse(table);
+    }
+    GlobalDefinition next =
+        survivors
+            .latest
+            .withoutLost(List.of(name))
+            .plus(name, former.regionId(), former.overrides());
+    install(
+        table,
+        seen.with(next),
+        Stream.concat(survivors.outdated.stream(), Stream.of(name)).toList());
+  }
+
+  /// @param latest the highest generation that any survivor has
+  /// @param isComplete whether any survivor has been filled
+  /// @param outdated the regions that are listed, but cannot adopt a definition until they rejoin
+  private record Survivors(GlobalDefinition latest, boolean isComplete, List<String> outdated) {}
+
+  /// Collects the latest definition, so that a removal follows everything that the survivors have.
+  private Survivors survey(Table table, GlobalTable seen, List<String> lost) {
+    boolean isComplete = seen.phase() != GlobalTable.Phase.FILLING;
+    GlobalDefinition latest = seen.definition();
+    List<String> outdated = new ArrayList<>();
+    for (GlobalDefinition.Replica peer : seen.peers()) {
+      if (!lost.contains(peer.region())) {
+        Exchanges.Result result = exchanges.with(peer, table, seen);
+        if (result.isOutdated()) {
+          outdated.add(peer.region());
+        } else {
+          GlobalTable theirs = require(result);
+          isComplete |= theirs.phase() != GlobalTable.Phase.FILLING;
+          latest =
+              theirs.definition().generation() > latest.generation() ? theirs.definition() : latest;
+        }
+      }
+    }
+    return new Survivors(latest, isComplete, outdated);
   }
 
   /// Sends a definition to its replicas in order, and adopts it last. Of two concurrent removals,
   /// only the first to reach a common survivor can complete.
-  private void install(Table table, GlobalTable next) {
+  private void install(Table table, GlobalTable next, List<String> skipped) {
     for (GlobalDefinition.Replica peer : next.peers()) {
+      if (skipped.contains(peer.region())) {
+        continue;
+      }
       GlobalDefinition theirs = require(exchanges.with(peer, table, next)).definition();
       boolean isLater =
           theirs.generation() > next.definition().generation()

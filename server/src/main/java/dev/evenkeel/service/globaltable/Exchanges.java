@@ -1,5 +1,6 @@
 package dev.evenkeel.service.globaltable;
 
+import dev.evenkeel.cluster.catalogue.RejoinStore;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
@@ -21,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 /// generation, but only from a region that they count as a replica. Methods block.
 final class Exchanges {
   private final RegionContext region;
-  private final Fencing fencing;
+  private final StatusStore statuses;
+  private final RejoinStore rejoins;
 
   /// The result of an exchange with one peer.
   ///
   /// @param response `State` or `Absent`; null if the exchange has failed
-  /// @param problem why there is no state, or that the peer is fenced; otherwise empty
+  /// @param problem why there is no state, or that the peer is outdated; otherwise empty
   /// @param clockAheadMicros the least by which the peer's clock is ahead; negative if it is behind
   record Result(
       GlobalDefinition.Replica peer,
@@ -37,8 +39,8 @@ final class Exchanges {
       return response instanceof PeerMessage.State state ? state : null;
     }
 
-    boolean isFenced() {
-      return response instanceof PeerMessage.State state && state.report().isFenced();
+    boolean isOutdated() {
+      return response instanceof PeerMessage.State state && state.report().isOutdated();
     }
 
     boolean isAbsent() {
@@ -46,9 +48,10 @@ final class Exchanges {
     }
   }
 
-  Exchanges(RegionContext region, Fencing fencing) {
+  Exchanges(RegionContext region, StatusStore statuses, RejoinStore rejoins) {
     this.region = region;
-    this.fencing = fencing;
+    this.statuses = statuses;
+    this.rejoins = rejoins;
   }
 
   /// Exchanges with all peers at once, and adopts what they return.
@@ -63,12 +66,33 @@ final class Exchanges {
       pending.add(result);
     }
     List<Result> results = pending.stream().map(CompletableFuture::join).toList();
+    if (global.isMember() && isOvertaken(table, global, results)) {
+      throw region.stopAsCopy();
+    }
     for (Result result : results) {
       if (result.response instanceof PeerMessage.State state) {
         adopt(table, result.peer.number(), state.global());
       }
     }
     return results;
+  }
+
+  /// Whether a peer's floor rests on a report that this region has lost. That reveals a copy of
+  /// running nodes, which has all the runs of its original.
+  private boolean isOvertaken(Table table, GlobalTable global, List<Result> results) {
+    RegionReport own = statuses.read(table).report();
+    return results.stream()
+        .anyMatch(result ->
+            result.response instanceof PeerMessage.State state
+                && state.global().definition().find(global.self().number()) != null
+                && !state.report().isOutdated()
+                && own.isOvertakenBy(state.report()));
+  }
+
+  static String outdatedProblem(String region) {
+    return "the replica in "
+        + region
+        + " is outdated, because that region was recovered or put back; run 'evenkeel replicas rejoin' there";
   }
 
   /// Sends a state to one peer. Adopts nothing.
@@ -86,7 +110,7 @@ final class Exchanges {
           && (!peer.isCreated() || peer.table() == state.global().self().table())) {
         long nearest =
             Math.clamp(state.wallMicros(), before, Math.max(before, region.time().wallMicros()));
-        String problem = state.report().isFenced() ? Fencing.problem(peer.region()) : "";
+        String problem = state.report().isOutdated() ? outdatedProblem(peer.region()) : "";
         return new Result(peer, state, problem, state.wallMicros() - nearest);
       }
       return new Result(
@@ -138,18 +162,19 @@ final class Exchanges {
     if (own == null
         || own.definition().id() != link.id()
         || own.self().number() != link.receiver()) {
-      // An empty replica from an earlier generation deletes itself.
+      // An empty replica from an earlier generation deletes itself, and an outdated one rejoins.
       return new PeerMessage.Absent(
           own == null
               || own.definition().id() != link.id()
-              || own.phase() != GlobalTable.Phase.FILLING);
+              || (own.phase() != GlobalTable.Phase.FILLING && !own.isOutdated()));
     }
     GlobalDefinition.@Nullable Replica listed = own.definition().find(link.sender());
     Table adopted =
         listed != null && listed.regionId().equals(sender.regionId())
             ? adopt(table, link.sender(), request.sender())
             : table;
-    return state(adopted, fencing.report(adopted));
+    return state(
+        adopted, own.isOutdated() ? RegionReport.OUTDATED : statuses.read(adopted).report());
   }
 
   PeerMessage.State state(Table table, RegionReport report) {
@@ -166,11 +191,12 @@ final class Exchanges {
     GlobalDefinition.@Nullable Replica self = definition.find(request.link().receiver());
     if (self != null && !self.isCreated() && self.regionId().equals(region.self().id())) {
       checkCreatable(request.link().table());
-      region
-          .catalogue()
-          .create(
-              new ReplicaSettings(region)
-                  .create(request.link().table(), definition, self, request.partitions()));
+      Table table =
+          new ReplicaSettings(region)
+              .create(request.link().table(), definition, self, request.partitions());
+      if (region.catalogue().create(rejoins.applyTo(table))) {
+        rejoins.remove(table.name());
+      }
     }
   }
 

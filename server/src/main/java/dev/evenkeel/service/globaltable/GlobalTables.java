@@ -1,5 +1,6 @@
 package dev.evenkeel.service.globaltable;
 
+import dev.evenkeel.cluster.catalogue.RejoinStore;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.TableSelection;
@@ -10,7 +11,6 @@ import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.service.globaltable.peer.Fences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,11 +24,11 @@ public final class GlobalTables {
   private final TableSelection tables;
   private final StatusStore statuses;
   private final ReplicaScaling scaling;
-  private final Fencing fencing;
   private final Exchanges exchanges;
   private final Definitions definitions;
   private final ItemReceiver items;
   private final PeerServer server;
+  private final OutdatedReplicas outdated;
 
   /// @param reportInterval the time between the reports of a table
   /// @param verifyInterval the least time between the starts of two verifications of a table
@@ -54,13 +54,13 @@ public final class GlobalTables {
             .select(table -> table.global() != null && table.status() != Table.Status.DELETING);
     this.statuses = new StatusStore(system);
     this.scaling = new ReplicaScaling(region, scalingStore);
-    this.fencing = new Fencing(region, new Fences(system), statuses);
-    this.exchanges = new Exchanges(region, fencing);
-    this.definitions = new Definitions(region, exchanges, fencing, scaling);
+    RejoinStore rejoins = new RejoinStore(system);
+    this.exchanges = new Exchanges(region, statuses, rejoins);
+    this.definitions = new Definitions(region, exchanges, statuses, scaling);
     this.items = new ItemReceiver(region, charge);
+    this.outdated = new OutdatedReplicas(region, exchanges, items, statuses, rejoins);
     this.server =
-        new PeerServer(
-            region, new HistoryGate(region, fencing), exchanges, definitions, items, scaling);
+        new PeerServer(region, new HistoryGate(region), exchanges, definitions, items, scaling);
   }
 
   public void start(TaskRunner runner) {
@@ -68,8 +68,7 @@ public final class GlobalTables {
             region,
             timing.reportInterval,
             table ->
-                new SyncRound(
-                    region, exchanges, definitions, fencing, scaling, timing.verifyInterval, table))
+                new SyncRound(region, exchanges, statuses, scaling, timing.verifyInterval, table))
         .start(runner);
     runner.start(
         BackgroundTask.every(
@@ -116,6 +115,10 @@ public final class GlobalTables {
 
   public ReplicaScaling scaling() {
     return scaling;
+  }
+
+  public OutdatedReplicas outdated() {
+    return outdated;
   }
 
   public PeerServer server() {

@@ -8,10 +8,12 @@ import java.util.List;
 
 /// Admits a peer's request only if each region has witnessed the other's current history. Methods
 /// block.
-record HistoryGate(RegionContext region, Fencing fencing) {
+record HistoryGate(RegionContext region) {
   /// Serves [PeerMessage.Identify].
-  PeerMessage identify(List<Long> witnessed) {
-    region.history().compare(witnessed, fencing::fenceAll);
+  PeerMessage identify(PairedRegion sender, List<Long> witnessed) {
+    if (region.history().isContradictedBy(sender.regionId(), witnessed)) {
+      throw region.stopAsCopy();
+    }
     return new PeerMessage.Identified(region.history().runs());
   }
 
@@ -26,7 +28,7 @@ record HistoryGate(RegionContext region, Fencing fencing) {
               + sender.address()
               + "; to make its tables regional, run 'evenkeel replicas remove-lost' on the clone");
     }
-    return region.history().isWitnessedBy(request.witnessed());
+    return region.history().isWitnessedBy(sender.regionId(), request.witnessed());
   }
 
   private List<Long> witnessed(PairedRegion sender) {

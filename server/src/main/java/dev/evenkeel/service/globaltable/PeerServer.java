@@ -77,7 +77,7 @@ public final class PeerServer {
 
   private PeerMessage admit(PairedRegion sender, PeerMessage message) throws InterruptedException {
     return switch (message) {
-      case PeerMessage.Identify(var witnessed) -> gate.identify(witnessed);
+      case PeerMessage.Identify(var witnessed) -> gate.identify(sender, witnessed);
       case PeerMessage.Stamped stamped ->
           gate.admits(sender, stamped)
               ? serve(sender, stamped.request())
@@ -96,6 +96,11 @@ public final class PeerServer {
       case PeerMessage.Propose(var link, var next) -> {
         region.refresher().catchUp();
         definitions.commit(table(sender, link), next);
+        yield new PeerMessage.Done();
+      }
+      case PeerMessage.Rejoin(var link) -> {
+        region.refresher().catchUp();
+        definitions.readmit(table(sender, link), link.sender());
         yield new PeerMessage.Done();
       }
       case PeerMessage.Rewrite(var link, var keys) -> {

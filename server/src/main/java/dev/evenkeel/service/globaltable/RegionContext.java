@@ -2,8 +2,10 @@ package dev.evenkeel.service.globaltable;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
+import dev.evenkeel.cluster.catalogue.Epoch;
 import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
@@ -44,6 +46,15 @@ public record RegionContext(
 
   RegionHistory history() {
     return client.histories().own();
+  }
+
+  /// Stops this region, because a peer has shown that it is a copy. Blocks.
+  ///
+  /// @return the error for the request that has shown it
+  ApiException stopAsCopy() {
+    history().reportCopy(Epoch.Evidence.PEER);
+    return ApiException.internal(
+        self().region() + " runs on an earlier copy, and is stopped; run 'evenkeel fork' there");
   }
 
   Pairing.Self self() {

@@ -61,7 +61,7 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
     if (link == null
         || !global.isMember()
         || !status.problem().isEmpty()
-        || report(peer).isFenced()) {
+        || report(peer).isOutdated()) {
       return null;
     }
     // A link notices an outage only after two rounds.
@@ -78,6 +78,14 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
   /// Returns the current problems. They name no keys, because those are user data.
   public List<Symptom> symptoms(long nowMillis) {
     String subject = "table " + table.name();
+    if (global.isOutdated()) {
+      return List.of(
+          new Symptom(
+              AlarmKind.REPLICATION_STALLED,
+              subject,
+              subject + " is outdated, and rejects writes",
+              "this region was recovered or put back; run 'evenkeel replicas rejoin'"));
+    }
     if (!global.isMember()) {
       return global.phase() == GlobalTable.Phase.DRAINED
           ? List.of()
@@ -105,8 +113,7 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
     }
     if (status.updatedMillis() != 0
         && (nowMillis - status.updatedMillis() > LAG_MAX.toMillis()
-            || ((global.isSettled() || status.report().isFenced())
-                && !status.problem().isEmpty()))) {
+            || (global.isSettled() && !status.problem().isEmpty()))) {
       symptoms.add(
           new Symptom(
               AlarmKind.REPLICATION_STALLED,
@@ -133,7 +140,7 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
                   + table.name()
                   + " in "
                   + peer.region()
-                  + (contact.report().isFenced() ? " is fenced" : " is unreachable"),
+                  + (contact.report().isOutdated() ? " is outdated" : " is unreachable"),
               contact.problem()));
     } else if (lag != null && lag.compareTo(LAG_MAX) > 0) {
       symptoms.add(

@@ -25,8 +25,6 @@ public final class ReplicaRepair {
   /// The time after which a call returns its position, well before a client times out.
   private static final Duration CALL_DURATION = Duration.ofSeconds(15);
 
-  private static final Bytes EMPTY = new Bytes(new byte[0]);
-
   private final RegionContext region;
   private final ItemReceiver items;
   private final Table table;
@@ -70,7 +68,7 @@ public final class ReplicaRepair {
 
   /// The replicas are read at different moments, so a difference counts only if it is seen twice.
   private Page confirmed(Bytes from) throws IOException, InterruptedException {
-    Page first = compare(from, EMPTY);
+    Page first = compare(from, VersionReader.EMPTY);
     if (first.damaged.isEmpty()) {
       return first;
     }
@@ -84,7 +82,7 @@ public final class ReplicaRepair {
     long floor = Long.MAX_VALUE;
     Bytes end = to;
     for (GlobalDefinition.Replica replica : global.definition().replicas()) {
-      VersionPage page = read(replica, from, end);
+      VersionPage page = new VersionReader(region, items, table, global).read(replica, from, end);
       page.entries()
           .forEach(
               entry -> copies.computeIfAbsent(entry.place(), _ -> new ArrayList<>()).add(entry));
@@ -110,15 +108,6 @@ public final class ReplicaRepair {
     return isMissing
         || entries.stream()
             .anyMatch(each -> each.version().equals(newest.version()) && !each.equals(newest));
-  }
-
-  private VersionPage read(GlobalDefinition.Replica replica, Bytes from, Bytes to)
-      throws IOException, InterruptedException {
-    // No range has an empty digest, so the response always lists the versions.
-    PeerMessage.Compare request = new PeerMessage.Compare(link(replica), from, to, 0, EMPTY);
-    return replica.number() == global.self().number()
-        ? ((PeerMessage.Different) items.compare(table, request)).page()
-        : region.client().call(replica, request, PeerMessage.Different.class).page();
   }
 
   private void rewrite(GlobalDefinition.Replica source, List<BinaryItem> keys)

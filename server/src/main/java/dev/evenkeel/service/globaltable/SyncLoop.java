@@ -64,6 +64,7 @@ final class SyncLoop {
     @Nullable GlobalTable global = table.derivedState().global();
     return global != null
         && table.status() != Table.Status.DELETING
+        && !global.isOutdated()
         && !(global.isRegional() && global.isSettled());
   }
 

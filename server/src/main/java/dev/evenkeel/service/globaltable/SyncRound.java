@@ -6,7 +6,7 @@ import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
-import dev.evenkeel.service.globaltable.peer.Fences;
+import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
 import dev.evenkeel.service.globaltable.peer.RegionReport;
 import java.io.IOException;
@@ -24,8 +24,6 @@ final class SyncRound {
 
   private final RegionContext region;
   private final Exchanges exchanges;
-  private final Definitions definitions;
-  private final Fencing fencing;
   private final StatusStore statuses;
   private final Duration verifyInterval;
   private final ReplicaScaling scaling;
@@ -39,22 +37,16 @@ final class SyncRound {
 
   private List<Exchanges.Result> results = List.of();
 
-  /// Null unless the replica is fenced or being refilled.
-  private Fences.@Nullable Fence fence;
-
   SyncRound(
       RegionContext region,
       Exchanges exchanges,
-      Definitions definitions,
-      Fencing fencing,
+      StatusStore statuses,
       ReplicaScaling scaling,
       Duration verifyInterval,
       Table table) {
     this.region = region;
     this.exchanges = exchanges;
-    this.definitions = definitions;
-    this.fencing = fencing;
-    this.statuses = fencing.statuses();
+    this.statuses = statuses;
     this.scaling = scaling;
     this.verifyInterval = verifyInterval;
     this.table = table;
@@ -71,6 +63,10 @@ final class SyncRound {
       return true;
     }
     results = exchanges.withAll(table, global);
+    if (isLastCopy()) {
+      replace(global.with(GlobalTable.Phase.ACTIVE));
+      return true;
+    }
     if (hasLeft()) {
       leave();
       return true;
@@ -78,15 +74,25 @@ final class SyncRound {
     if (!global.isMember() || table.status() == Table.Status.CREATING) {
       return global.phase() != GlobalTable.Phase.ACTIVE;
     }
-    fence = global.isRegional() ? null : fencing.check(table, global, results);
-    if (fence != null && !fence.isRefilledBy(definition.membership())) {
-      return requestRefill(fence);
+    if (!global.isRegional() && statuses.read(table).report().isOutdated()) {
+      // Data from cluster version 3 records an unfinished refill only in the report.
+      replace(global.outdated());
+      return true;
     }
     ReplicaStatus status = global.isRegional() ? statuses.read(table) : survey();
-    if (results.stream().noneMatch(Exchanges.Result::isFenced)) {
+    if (results.stream().noneMatch(Exchanges.Result::isOutdated)) {
       advance(status.report());
     }
-    return fence != null || !global.isSettled() || !status.hasVerified(status.verification());
+    return !global.isSettled() || !status.hasVerified(status.verification());
+  }
+
+  /// Whether the replica has left, but the regions that had its items may have lost them since. It
+  /// then stays as a removed replica.
+  private boolean isLastCopy() {
+    return global.phase() == GlobalTable.Phase.DRAINED
+        && !global.isMember()
+        && results.stream().anyMatch(Exchanges.Result::isOutdated)
+        && results.stream().allMatch(result -> result.isOutdated() || result.isAbsent());
   }
 
   /// Whether the replica has no data of its own, and no other region needs it any more.
@@ -105,12 +111,6 @@ final class SyncRound {
   }
 
   private void leave() {
-    if (results.stream().anyMatch(Exchanges.Result::isFenced)
-        && results.stream().allMatch(result -> result.isFenced() || result.isAbsent())) {
-      // The regions that had this replica's items have lost them, so it stays as a removed replica.
-      replace(global.with(GlobalTable.Phase.ACTIVE));
-      return;
-    }
     boolean isKept =
         global.phase() == GlobalTable.Phase.DRAINED
             && global.self().departure() == GlobalDefinition.Departure.DISASSOCIATE;
@@ -119,36 +119,6 @@ final class SyncRound {
           .catalogue()
           .replace(table, isKept ? table.withGlobal(null) : table.with(Table.Status.DELETING));
     }
-  }
-
-  /// Takes the next step towards a membership that is newer than the abandoned history.
-  ///
-  /// @return false if the replica must wait
-  private boolean requestRefill(Fences.Fence current) {
-    ReplicaStatus before = statuses.read(table);
-    store(
-        before,
-        before.report().fenced(),
-        Fencing.problem(region.self().region()) + "; the refill needs a response from every region",
-        before.verification());
-    boolean isLatest =
-        results.stream()
-            .allMatch(result ->
-                result.response() instanceof PeerMessage.State state
-                    && state.global().definition().generation() <= definition.generation());
-    if (!isLatest) {
-      return false;
-    }
-    if (current.generation() == Fences.Fence.UNKNOWN) {
-      // The confirmed time bounds the copy's versions even if the clock has gone back.
-      long since = Math.max(current.sinceMicros(), before.report().confirmedMicros() + 1);
-      fencing
-          .fences()
-          .replace(current, new Fences.Fence(table.id(), definition.generation(), since));
-    } else {
-      definitions.refill(table, global);
-    }
-    return true;
   }
 
   // Reports and the floor.
@@ -189,16 +159,7 @@ final class SyncRound {
                   ? last.confirmedMicros()
                   : ReplicationState.NO_FLOOR);
     }
-    // A floor shows that the passes of all regions have ended.
-    if (fence != null && problem.isEmpty() && floor == ReplicationState.NO_FLOOR) {
-      problem = Fencing.problem(region.self().region());
-    }
-    ReplicaStatus status = store(before, report, problem, verification);
-    if (fence != null && problem.isEmpty() && status.report().equals(report)) {
-      fencing.fences().removeIf(fence::equals);
-      fence = null;
-    }
-    return status;
+    return store(before, report, problem, verification);
   }
 
   /// Returns the floor that the reports of all regions allow. A new replica must not start below
@@ -273,10 +234,7 @@ final class SyncRound {
     return result.response() instanceof PeerMessage.State state
         ? new ReplicaStatus.Contact(
             peer,
-            // A peer confirms what it has sent to the abandoned history.
-            fence == null || fence.isRefilledBy(state.report().membership())
-                ? state.report()
-                : state.report().confirmingAtMost(own.lowestFloor()),
+            state.report(),
             region.time().wallMillis(),
             result.problem(),
             TimeUnit.MICROSECONDS.toMillis(result.clockAheadMicros()),
@@ -315,18 +273,32 @@ final class SyncRound {
         && own.isIdle()
         && table.derivedState().globalIndexes().stream().allMatch(TableIndex::serves)) {
       scaling.copyFromPeer(table, global);
-      replace(global.with(GlobalTable.Phase.ACTIVE));
+      activate();
     } else if (global.phase() == GlobalTable.Phase.ACTIVE
         && global.self().isLeaving()
         && isCurrent
         && report.isDrained()) {
       replace(global.with(GlobalTable.Phase.DRAINED));
     } else if (!global.isSettled()
-        && fence == null
         && hasSettled(own)
         && results.stream().allMatch(result -> hasSettled(result.state()))) {
       replace(global.withSettled(definition.generation()));
     }
+  }
+
+  /// A replica that has rejoined keeps its point-in-time recovery, but was incomplete until now.
+  private void activate() {
+    Table active = table.withGlobal(global.with(GlobalTable.Phase.ACTIVE));
+    TableSettings.@Nullable Recovery recovery = table.settings().recovery();
+    long now = region.time().wallMillis();
+    region
+        .catalogue()
+        .replace(
+            table,
+            recovery == null
+                ? active
+                : active.withSettings(
+                    it -> it.withRecovery(new TableSettings.Recovery(recovery.days(), now))));
   }
 
   /// Returns the generation that continues a change of the replicas, or null if none is due.

@@ -88,7 +88,7 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
               Objects.requireNonNull(SequenceNumber.parse(number)).position();
           case Position.Finished _ -> throw new IllegalArgumentException("the shard is finished");
         };
-    return new ShardIterator(arn, shardId, after, clock.wallMillis()).encode();
+    return new ShardIterator(arn, shardId, after, clock.wallMillis(), 0).encode();
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.evenkeel.service.stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.catalogue.Epoch;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.data.model.TableStreams;
 import java.nio.ByteBuffer;
@@ -13,15 +14,27 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param after the next record is the first one after this position
 /// @param issuedMillis wall-clock milliseconds since the epoch
+/// @param epoch see [#tag]
 public record ShardIterator(
-    String streamArn, String shardId, ChangePosition after, long issuedMillis) {
+    String streamArn, String shardId, ChangePosition after, long issuedMillis, int epoch) {
+  /// The time and the epoch share eight bytes, of which the highest bit is unused.
+  private static final int TIME_BITS = 46;
+
+  private static final int TAGS = 1 << (Long.SIZE - 1 - TIME_BITS);
+
   private static final byte VERSION = 0x01;
   private static final String SEPARATOR = "|";
   private static final int CHECKED_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
 
+  /// Returns the number that stands for an epoch in an iterator. It is 0 only for the first epoch.
+  static int tag(Epoch epoch) {
+    return epoch.id().isEmpty() ? 0 : 1 + Math.floorMod(epoch.id().hashCode(), TAGS - 1);
+  }
+
   public String encode() {
     ByteBuffer bytes = ByteBuffer.allocate(CHECKED_BYTES + Integer.BYTES);
-    bytes.put(VERSION).putLong(after.slot()).putInt(after.number()).putLong(issuedMillis);
+    bytes.put(VERSION).putLong(after.slot()).putInt(after.number());
+    bytes.putLong((long) epoch << TIME_BITS | issuedMillis);
     bytes.putInt(checksum(bytes.array()));
     return streamArn
         + SEPARATOR
@@ -53,7 +66,14 @@ public record ShardIterator(
     }
     ByteBuffer in = ByteBuffer.wrap(bytes, 1, bytes.length - 1);
     ChangePosition after = new ChangePosition(in.getLong(), in.getInt());
-    ShardIterator iterator = new ShardIterator(parts[0], parts[1], after, in.getLong());
+    long issued = in.getLong();
+    ShardIterator iterator =
+        new ShardIterator(
+            parts[0],
+            parts[1],
+            after,
+            issued & ((1L << TIME_BITS) - 1),
+            (int) (issued >>> TIME_BITS));
     return in.getInt() == iterator.checksum(bytes) ? iterator : null;
   }
 

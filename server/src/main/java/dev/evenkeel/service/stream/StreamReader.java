@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.cluster.catalogue.Epoch;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.ChangesPage;
@@ -56,6 +57,7 @@ public final class StreamReader {
   private final Duration retention;
 
   private final HeapCache cache;
+  private final int epoch;
 
   /// The key of the last record's position in a closed shard.
   ///
@@ -82,7 +84,9 @@ public final class StreamReader {
       Clock clock,
       Supplier<TrustedTime> trustedTime,
       Duration retention,
-      HeapCache cache) {
+      HeapCache cache,
+      Epoch epoch) {
+    this.epoch = ShardIterator.tag(epoch);
     this.cache = cache;
     this.catalogue = catalogue;
     this.deleted = deleted;
@@ -384,7 +388,7 @@ public final class StreamReader {
           case AT_SEQUENCE_NUMBER -> startAt(stream, group, shardId, sequenceNumber, true);
           case AFTER_SEQUENCE_NUMBER -> startAt(stream, group, shardId, sequenceNumber, false);
         };
-    return new ShardIterator(stream.arn(), shardId, after, clock.wallMillis());
+    return new ShardIterator(stream.arn(), shardId, after, clock.wallMillis(), epoch);
   }
 
   private static ChangePosition horizon(
@@ -419,7 +423,20 @@ public final class StreamReader {
     boolean isAhead = isIncluded || number.isBefore() || position.slot() > page.applied();
     ChangePosition after = isAhead ? position.previous() : position;
     requireNotTrimmed(after, page);
+    if (!number.isBefore() && number.partition() != SequenceNumber.LOCAL) {
+      requireRecord(group, position);
+    }
     return after;
+  }
+
+  /// A consumer may have read records that a recovery or an earlier copy has lost. If it simply
+  /// continued, it would never learn that its own state no longer matches the table.
+  private void requireRecord(long group, ChangePosition position) {
+    ChangesPage page = page(group, position.previous(), 1, BYTES_MAX);
+    if (position.compareTo(page.trimmed()) > 0
+        && (page.records().isEmpty() || !page.records().getFirst().position().equals(position))) {
+      throw ApiException.validation("Invalid SequenceNumber for the shard");
+    }
   }
 
   /// Returns a page without records that shows where a partition's shards begin and end.
@@ -441,6 +458,12 @@ public final class StreamReader {
       throw ApiException.of(
           ApiException.Kind.EXPIRED_ITERATOR,
           "The shard iterator has expired: it is older than 15 minutes");
+    }
+    if (iterator.epoch() != epoch) {
+      // Its position may be in a history that was abandoned.
+      throw ApiException.of(
+          ApiException.Kind.EXPIRED_ITERATOR,
+          "The shard iterator has expired: the cluster has been recovered or forked since");
     }
     return records(stream(iterator.streamArn()), iterator, recordsMax, bytesMax, false);
   }
@@ -541,7 +564,8 @@ public final class StreamReader {
   }
 
   private static ShardIterator reissue(ShardIterator iterator, ChangePosition after, long now) {
-    return new ShardIterator(iterator.streamArn(), iterator.shardId(), after, now);
+    return new ShardIterator(
+        iterator.streamArn(), iterator.shardId(), after, now, iterator.epoch());
   }
 
   /// Whether a closed shard has been read to its end.

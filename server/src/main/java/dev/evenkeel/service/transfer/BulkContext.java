@@ -6,13 +6,9 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.Table;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /// What bulk puts need besides the archive.
-///
-/// @param isOriginal whether this process knows that its cluster is not a copy. It blocks, and
-///   cancels the running bulk puts of a copy.
-public record BulkContext(RequestRouter router, Admission admission, BooleanSupplier isOriginal) {
+public record BulkContext(RequestRouter router, Admission admission) {
   /// The tables' throughput limits. Amounts are in half units.
   public interface Admission {
     /// Takes tokens for a write, and returns whether it may be sent.

@@ -82,11 +82,7 @@ final class BulkStages {
   ///
   /// @param reports the output bucket
   void put(Bucket reports) throws IOException {
-    // A cluster that was put back is recognized only once it has reached its archive.
     List<Bucket.Entry> objects = listed();
-    if (!context.isOriginal().getAsBoolean()) {
-      throw new IOException("node " + share.archive().node() + " may be a copy of another node");
-    }
     @Nullable Transfer current = share.archive().transfers().find(share.transfer().id());
     if (current == null || !current.state().isOpen(Stage.PUT, 0)) {
       return;

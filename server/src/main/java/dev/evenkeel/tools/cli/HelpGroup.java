@@ -27,7 +27,8 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup("Protect data", "backup restore keys", "archive policy encryption"),
           new HelpGroup("Replicate tables between regions", "", "peers replicas"),
           new HelpGroup("Place partitions manually", "", "partitions split move transfer"),
-          new HelpGroup("Diagnose and repair", "", "support-bundle scrub recover unblock dump"),
+          new HelpGroup(
+              "Diagnose and repair", "", "support-bundle scrub recover fork unblock dump"),
           new HelpGroup(
               "Test an application",
               "",

@@ -64,6 +64,7 @@ import dev.evenkeel.tools.cli.replica.ReplicasCommand;
 import dev.evenkeel.tools.cli.rollout.RolloutCommand;
 import dev.evenkeel.tools.cli.server.DumpCommand;
 import dev.evenkeel.tools.cli.server.EncryptionCommand;
+import dev.evenkeel.tools.cli.server.ForkCommand;
 import dev.evenkeel.tools.cli.server.KeysCommand;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.server.LocalFlags;
@@ -153,6 +154,7 @@ public final class RootCommand implements Runnable {
     commands.add("init", () -> InitCommand.line(launcher, context));
     commands.add("restore", () -> RestoreCommand.line(launcher, context));
     commands.add("recover", () -> new RecoverCommand(launcher, context));
+    commands.add("fork", () -> new ForkCommand(context));
     commands.add("unblock", () -> new UnblockCommand(launcher, context));
     commands.add("rehearse", () -> new RehearseCommand(launcher));
     commands.add("tables", () -> new TablesCommand(context));

@@ -47,7 +47,12 @@ class StaleSurvivorTest {
     Log.open(node, LogOptions.DEFAULT.inMemory(), (_, _, _, _, _) -> {}).close();
     Remains remains =
         new Remains(
-            "node", "1f", NodeFile.identity(node.disk()), node.disk(), MemoryItemStore.create());
+            "node",
+            "1f",
+            NodeFile.identity(node.disk()),
+            false,
+            node.disk(),
+            MemoryItemStore.create());
     return new Reports(MemoryItemStore.create(), number, List.of(remains));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.admission.RouterBuckets;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.cluster.catalogue.Epoch;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.router.NoReplicas;
 import dev.evenkeel.cluster.router.RequestRouter;
@@ -83,7 +84,8 @@ final class InputsTest {
                 tables.environment.clock(),
                 () -> time,
                 TableStreams.RETENTION,
-                HeapCache.NONE),
+                HeapCache.NONE,
+                Epoch.FIRST),
             new Arns("local"),
             tables.environment.tasks()));
     operations.addAll(

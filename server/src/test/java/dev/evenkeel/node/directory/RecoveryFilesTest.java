@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests how a data directory switches to the files of a recovery.
 class RecoveryFilesTest {
-  private static final ClusterId RECOVERED = ClusterId.parse("ab").recoveredBy("cd");
+  private static final ClusterId RECOVERED = ClusterId.parse("ab").recoveredBy("cd", 0);
 
   /// The renames of the switch, in order.
   private static final List<List<String>> MOVES =
@@ -75,12 +75,11 @@ class RecoveryFilesTest {
   }
 
   @Test
-  void formerMemberNeitherStartsNorRecovers() throws Exception {
+  void formerMemberDoesNotStart() throws Exception {
     try (DataDirectory directory = DataDirectory.open(home)) {
       write(home, "the message of release 0.4.0", "replaced");
       StartDecision decision = new DirectoryStart(directory, SettingsFixture.of(home)).decide();
       assertThatThrownBy(decision::requireStartable).hasMessageContaining("may hold NEWER DATA");
-      assertThatThrownBy(decision::requireRecoverable).hasMessageContaining("has replaced");
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.cluster.catalogue.Epoch;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.ChangesPage;
@@ -89,7 +90,8 @@ final class StreamReaderTest {
             clock,
             () -> new TrustedTime(clock),
             TableStreams.RETENTION,
-            new HeapCache(1 << 20, () -> 0));
+            new HeapCache(1 << 20, () -> 0),
+            Epoch.FIRST);
     retention = new StreamRetention(RetentionLimits.DEFAULT);
     stream = reader.streams("tab", null).getFirst();
   }
@@ -252,7 +254,8 @@ final class StreamReaderTest {
   void anIteratorFromAnUndoneHistoryIsRejected() {
     ChangePosition undone = ChangePosition.endOf(partition.replica().state().appliedSlot() + 1);
     String iterator =
-        new ShardIterator(stream.arn(), stream.shardId(GROUP), undone, clock.wallMillis()).encode();
+        new ShardIterator(stream.arn(), stream.shardId(GROUP), undone, clock.wallMillis(), 0)
+            .encode();
     assertThatThrownBy(() -> reader.records(iterator, 1, 1)).hasMessageContaining("was put back");
   }
 

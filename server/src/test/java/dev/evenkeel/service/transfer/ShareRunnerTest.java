@@ -54,7 +54,7 @@ class ShareRunnerTest {
 
   @SuppressWarnings("NullAway") // An import does not use it.
   private static BulkContext unusedBulk() {
-    return new BulkContext(null, null, () -> false);
+    return new BulkContext(null, null);
   }
 
   @SuppressWarnings("NullAway") // The last stage does not use the archive.

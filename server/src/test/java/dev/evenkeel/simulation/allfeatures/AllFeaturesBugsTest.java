@@ -36,12 +36,6 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a process does not follow the changes of the settings")
             .patch("cluster/catalogue/SettingStore.java", "KEY::equals", "_ -> false")
             .caughtBy(inLargeRegion(Procedure.CHANGE_SETTINGS).seed(1), broken(Guarantee.DURABLE)),
-        mutant("a peer accepts a clone")
-            .patch(
-                "service/globaltable/HistoryGate.java",
-                "!callBack(sender).contains(request.run())",
-                "callBack(sender).isEmpty()")
-            .caughtBy(plan(Procedure.CLONE).seed(4), broken(Guarantee.READS)),
         mutant("a repeated restore revives what was deleted")
             .patch(
                 "control/fleet/RestoredResources.java",
@@ -52,10 +46,12 @@ class AllFeaturesBugsTest extends MutantSuite {
             .patch(
                 "frontend/auth/KeyEscrow.java", "if (!archiveKey.isEmpty()) {", "if (node < 0) {")
             .caughtBy(restoreAfterRotations().seed(2), "lost key"),
-        mutant("a region that was put back is not fenced")
-            .patch(
-                "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
-            .caughtBy(plan(Procedure.PUT_BACK).seed(4), broken(Guarantee.DURABLE)),
+        mutant("a replica that was put back stays writable")
+            .patch("control/epoch/EpochChanges.java", "null : global.outdated()", "null : global")
+            .caughtBy(plan(Procedure.PUT_BACK).seed(4), "an outdated replica takes a write"),
+        mutant("an iterator outlives its epoch")
+            .patch("service/stream/StreamReader.java", "iterator.epoch() != epoch", "false")
+            .caughtBy(inLargeRegion(Procedure.RECOVER).seed(1), broken(Guarantee.DERIVED)),
         mutant("records too early a commit time for a snapshot")
             .patch(
                 "service/archive/PartitionSnapshot.java",
@@ -107,8 +103,8 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("trusts the wall clock at a start")
             .patch(
                 "replication/storagenode/TrustedTimeFile.java",
-                "stored != null || newestCommitMicros > 0",
-                "false")
+                "parse(disk.readText(NAME));",
+                "null; newestCommitMicros = 0;")
             .caughtBy(wrongClocks.seed(2), missingItem),
         mutant("TTL trusts the wall clock")
             .patch(
@@ -141,9 +137,10 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "boolean isExempt = id.isEmpty() && !setup.options.archivesAll();",
                 "boolean isExempt = true;")
             .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(7), broken(Guarantee.DURABLE)),
-        mutant("a region that was put back reuses event IDs")
-            .patch("service/stream/StreamReader.java", "+ details(record)", "")
-            .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.TRIGGERED)),
+        mutant("a region that was put back keeps its streams")
+            .patch(
+                "control/epoch/EpochChanges.java", "return replacesStream(table)", "return false")
+            .caughtBy(plan(Procedure.PUT_BACK).seed(2), "a consumer of an abandoned history"),
         mutant("a record that Kinesis has throttled counts as delivered")
             .patch(
                 "control/trigger/KinesisSender.java",
@@ -151,7 +148,11 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "pending.forEach(event -> event.isDone = true); pending.clear();")
             .caughtBy(plan(Procedure.BACK_UP).seed(1), broken(Guarantee.STREAMED)),
         mutant("a clone keeps its Kinesis destinations")
-            .patch("control/trigger/Triggers.java", "destinations.disableAll(reason);", "")
+            .patch("control/epoch/EpochChanges.java", "withoutDestination(it)", "it")
+            .patch(
+                "control/epoch/EpochChanges.java",
+                "trigger.isDestination()) {",
+                "trigger.isDestination()) { if (true) return trigger;")
             .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.STREAMED)),
         mutant("a rollover moves the end of the previous shard")
             .patch(

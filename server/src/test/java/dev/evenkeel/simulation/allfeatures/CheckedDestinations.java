@@ -92,14 +92,10 @@ final class CheckedDestinations {
       @Nullable Watched known = watched.get(table.name);
       if (known == null || known.table != table) {
         enable(table);
-      } else if (all.exemptIf(
-          !status(table).equals("ACTIVE"),
-          Exemption.FAULT_COPY_DETECTED_LATE,
-          table.view,
-          all.since(table.since))) {
-        // The archive may show only later that the cluster is a copy.
-        Guarantee.STREAMED.require(isCopy, "the destination of", table.view, "is", status(table));
-        enable(table);
+      } else {
+        String status = status(table);
+        Guarantee.STREAMED.require(
+            status.equals("ACTIVE"), "the destination of", table.view, "is", status);
       }
     }
   }

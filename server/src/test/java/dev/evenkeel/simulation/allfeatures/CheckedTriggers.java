@@ -43,7 +43,8 @@ final class CheckedTriggers {
   /// By the stream's ARN.
   private final Map<String, Watched> watched = new TreeMap<>();
 
-  /// The change that each event ID has come with. A function's memory survives any procedure.
+  /// The change that each event ID and sequence number has come with. A function's memory survives
+  /// any procedure.
   private final Map<String, Change> events = new TreeMap<>();
 
   private String reusedEventId = "";
@@ -51,9 +52,6 @@ final class CheckedTriggers {
 
   /// Whether the operator has not enabled any trigger since the cluster began or was copied.
   private boolean mustBeSilent = true;
-
-  /// Whether the cluster runs on copied directories, or was recovered.
-  private boolean isCopy;
 
   /// @param since when the trigger was known to be enabled; negative until then
   private record Watched(CheckedTable table, Deliveries deliveries, long since) {}
@@ -72,9 +70,12 @@ final class CheckedTriggers {
     int accepted = fate == 0 ? 0 : fate == 1 ? random.nextInt(records.size()) : records.size();
     for (SimulatedFunctions.Change record : records.subList(0, accepted)) {
       Change change = all.items.change(record.json());
-      Change first = events.computeIfAbsent(record.text("eventID"), _ -> change);
-      if (!first.equals(change)) {
-        reusedEventId = record.text("eventID") + ": " + first + " and " + change;
+      String position = record.text("eventSourceARN") + " " + record.sequenceNumber();
+      for (String id : List.of(record.text("eventID"), position)) {
+        Change first = events.computeIfAbsent(id, _ -> change);
+        if (!first.equals(change)) {
+          reusedEventId = id + ": " + first + " and " + change;
+        }
       }
       @Nullable Watched stream = watched.get(record.text("eventSourceARN"));
       if (stream != null) {
@@ -94,7 +95,7 @@ final class CheckedTriggers {
 
   /// Call while a cluster is stopped that will start as a copy or a recovery.
   void expectCopy() {
-    isCopy = true;
+
     mustBeSilent = true;
     calls = 0;
   }
@@ -120,14 +121,10 @@ final class CheckedTriggers {
         watched.put(arn, added);
         start(arn, filter(table));
         watched.put(arn, new Watched(table, added.deliveries, all.now()));
-      } else if (all.exemptIf(
-          !state(arn).equals("Enabled"),
-          Exemption.FAULT_COPY_DETECTED_LATE,
-          table.view,
-          all.since(table.since))) {
-        // The archive may show only later that the cluster is a copy.
-        Guarantee.TRIGGERED.require(isCopy, "the trigger of", table.view, "is", state(arn));
-        start(arn, filter(table));
+      } else {
+        String state = state(arn);
+        Guarantee.TRIGGERED.require(
+            state.equals("Enabled"), "the trigger of", table.view, "is", state);
       }
     }
   }

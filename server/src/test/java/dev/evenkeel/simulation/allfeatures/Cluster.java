@@ -74,9 +74,6 @@ final class Cluster {
   /// When the clocks were first set.
   long firstClockStep = Long.MAX_VALUE;
 
-  /// When all nodes have crashed together. Another stop may then come during their elections.
-  final List<Long> powerFailures = new ArrayList<>();
-
   /// When a step of the clocks or a procedure has last been able to make a job fail.
   private long interruptedAt = Long.MIN_VALUE;
 
@@ -208,13 +205,6 @@ final class Cluster {
     return table(Site.TABLE);
   }
 
-  void repairFromPeer() {
-    calls.ok(
-        "RepairReplicas",
-        "{'TableName':'global','From':'%s'}"
-            .formatted(deployment.any(deployment.others(this)).name()));
-  }
-
   List<ZonedNode> storageNodes() {
     return region.nodes().stream().filter(node -> !node.zone().isEmpty()).toList();
   }
@@ -252,10 +242,6 @@ final class Cluster {
   /// Whether the clocks were ever set, after which some times may not be restorable.
   boolean hadClockStep() {
     return firstClockStep != Long.MAX_VALUE;
-  }
-
-  void notePowerFailure() {
-    powerFailures.add(deployment.now());
   }
 
   void noteInterruption() {
@@ -297,15 +283,6 @@ final class Cluster {
     long from = firstClockStep - RegionClock.TOLERANCE;
     deployment.exempt(Exemption.LOSS_AFTER_CLOCK_STEP, table, deployment.since(from));
     return from;
-  }
-
-  /// Whether the manual asks for a repair of the global replica that has just gone back in time.
-  boolean needsRepair() {
-    return deployment.exemptIf(
-        deployment.hasUnreliableClocks,
-        Exemption.FAULT_REPAIR_AFTER_WRONG_CLOCK,
-        global().view,
-        deployment.since(global().since));
   }
 
   long seconds() {

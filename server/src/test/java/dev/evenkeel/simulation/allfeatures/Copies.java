@@ -117,7 +117,7 @@ final class Copies {
     cluster.housekeeping.putSchedule("often", table.name, "rate(1 minute)", Duration.ofSeconds(1));
     String copy = all.unique("restored");
     all.eventually(() -> {
-      // A new timeline pauses the schedule.
+      // A fork pauses the schedule.
       calls.ok("PauseBackupSchedule", "{'Name':'often','Paused':false}");
       Optional<String> arn =
           Responses.elements(

@@ -52,9 +52,6 @@ final class Deployment {
   /// What has happened so far, for the report of a failure.
   final List<String> log = new ArrayList<>();
 
-  /// Whether any region's clocks were wrong, or are about to be.
-  boolean hasUnreliableClocks;
-
   /// When the clocks last advanced by a day.
   private long dayBegan;
 
@@ -174,9 +171,6 @@ final class Deployment {
   /// Schedules trouble for whichever cluster serves the region by then.
   void schedule(Trouble trouble, int region, long delayNanos, long durationNanos) {
     troubles++;
-    hasUnreliableClocks |=
-        List.of(Trouble.CLOCKS_AHEAD, Trouble.CLOCKS_BEHIND, Trouble.START_FAR_AHEAD)
-            .contains(trouble);
     if (hasLargeItems) {
       simulator.after(
           Math.max(0, delayNanos - random.nextLong(SECOND)),

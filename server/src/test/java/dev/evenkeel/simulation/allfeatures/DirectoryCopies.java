@@ -2,14 +2,21 @@ package dev.evenkeel.simulation.allfeatures;
 
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.RegionCopy;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Copies the directories of a stopped cluster, and starts a clone on them or puts them back.
 final class DirectoryCopies {
@@ -40,7 +47,7 @@ final class DirectoryCopies {
     Cluster clone =
         new Cluster(
             all, cluster.region.namesake(), Cluster.ArchiveBucket.create(all.simulator), false);
-    copy.startIn(clone.region);
+    copy.forkIn(clone.calls, ForkNotice.Way.CLONE);
     cluster.settings.checkIn(clone);
     for (String name : List.of(Cluster.ORDERS, Cluster.PLAIN)) {
       cluster.table(name).view.checkRestored(clone.items(name), copied, clone.clock, all.now());
@@ -67,41 +74,62 @@ final class DirectoryCopies {
   /// The operator gives up the region's writes since the copy, except those that another region
   /// has.
   void putBack() {
+    runOn();
+    NewEpoch epoch = new NewEpoch(cluster);
+    cluster.calls.stopRegion();
+    all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
+    epoch.abandon();
+    fork(epoch);
+    epoch.startRejoining().run();
+    all.sleepUpTo(5 * SECOND);
+    all.checkConvergence();
+  }
+
+  /// Puts back every region, so that no replica of the global table is up to date. The operator
+  /// keeps that of the given cluster.
+  static void putBackAll(Cluster chosen) {
+    Deployment all = chosen.deployment;
+    Map<DirectoryCopies, NewEpoch> epochs = new LinkedHashMap<>();
+    List<DirectoryCopies> copies = new ArrayList<>();
+    for (Cluster cluster : Stream.concat(Stream.of(chosen), all.others(chosen).stream()).toList()) {
+      copies.add(new DirectoryCopies(cluster));
+      copies.getLast().runOn();
+    }
+    copies.forEach(each -> epochs.put(each, new NewEpoch(each.cluster)));
+    copies.forEach(each -> each.cluster.calls.stopRegion());
+    epochs.values().forEach(NewEpoch::abandon);
+    epochs.forEach(DirectoryCopies::fork);
+    List<String> regions = Objects.requireNonNull(epochs.remove(copies.getFirst())).promote();
+    Deque<Runnable> rest = new ArrayDeque<>();
+    epochs.forEach((other, epoch) -> {
+      if (regions.contains(other.cluster.name())) {
+        rest.addFirst(epoch.startRejoining());
+      } else {
+        // The region was unreachable at the moment of the promotion.
+        other.cluster.forget(Site.TABLE);
+        other.cluster.calls.delete(Site.TABLE);
+        rest.addLast(new ReplicaChanges(other.cluster, chosen)::add);
+      }
+    });
+    rest.forEach(Runnable::run);
+    all.clusters.forEach(Cluster::noteInterruption);
+    all.checkConvergence();
+  }
+
+  /// Makes the history that is abandoned later.
+  private void runOn() {
     cluster.calls.startRegion();
     all.sleep(2 * SECOND + all.random.nextLong(8 * SECOND));
-    cluster.calls.stopRegion();
-    cluster.tables.values().forEach(CheckedTable::pause);
-    all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
-    cluster.global().view.lose();
-    ReplicaView global = cluster.global().view;
-    all.exemptIf(
-        global.allowRepeatedTransactions(copied),
-        Exemption.FAULT_REPEATED_TRANSACTION,
-        global,
-        copied);
-    all.note("putting back " + copied);
-    cluster.triggers.expectCopy();
-    cluster.destinations.expectCopy();
-    cluster.housekeeping.forget();
-    copy.startIn(cluster.region);
+  }
 
-    if (cluster.needsRepair()) {
-      // The manual keeps clients away in this case. The repair is rejected until the refill has
-      // ended.
-      cluster.repairFromPeer();
-    }
-    cluster.abandoned.addAll(cluster.everUsed);
-    cluster.everUsed.clear();
-    cluster.use(
-        Site.TABLE,
-        all.global.replica(all.unique("replica") + " in " + cluster.name(), cluster.clock));
-    for (String name : List.of(Cluster.ORDERS, Cluster.PLAIN)) {
+  private void fork(NewEpoch epoch) {
+    all.note("putting back " + cluster.name() + " from " + copied);
+    copy.forkIn(cluster.calls, ForkNotice.Way.PUT_BACK);
+    for (String name : epoch.regionalTables()) {
       ReplicaView before = cluster.table(name).view;
       Map<String, String> items = cluster.items(name);
       before.checkRestored(items, copied, cluster.clock, all.now());
       cluster.use(name, before.forkPutBack(items, copied, all.now()));
     }
-    all.sleepUpTo(5 * SECOND);
-    all.checkConvergence();
   }
 }

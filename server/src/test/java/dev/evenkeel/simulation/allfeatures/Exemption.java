@@ -37,23 +37,5 @@ enum Exemption {
   ARCHIVE_BEHIND,
 
   /// A restore or a recovery has reported that transactions may be incomplete.
-  PARTIAL_TRANSACTIONS,
-
-  // The rest are faults of the product, which are listed until they are fixed.
-
-  /// A power failure during an election can leave a gap in the archive.
-  FAULT_ELECTION_GAP,
-
-  /// A transaction that was in progress in a copy can replace later writes once that is put back.
-  FAULT_REPEATED_TRANSACTION,
-
-  /// After a wrong clock, a global replica that was put back or recovered needs a repair.
-  FAULT_REPAIR_AFTER_WRONG_CLOCK,
-
-  /// A write that was in progress when a recovery was undone can stay in one region, until the
-  /// operator repairs that finding.
-  FAULT_WRITE_ACROSS_UNDO,
-
-  /// A copy disables its triggers and destinations again when its archive shows that it is one.
-  FAULT_COPY_DETECTED_LATE
+  PARTIAL_TRANSACTIONS
 }

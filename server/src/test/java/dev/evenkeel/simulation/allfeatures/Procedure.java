@@ -31,7 +31,7 @@ public enum Procedure {
   REPLACE_NODE(cluster -> new NodeChanges(cluster).replace()),
   FREE_DISK_SPACE(FullDisks::run),
   RECOVER(cluster -> new QuorumLoss(cluster).run()),
-  UNDO_RECOVERY(MistakenRecovery::run),
+  RECOVER_BY_MISTAKE(MistakenRecovery::run),
   SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run()),
   CHANGE_PACE(cluster -> new Copies(cluster).atAnotherPace()),
   ROTATE_KEY(KeyRotation::run),
@@ -45,7 +45,8 @@ public enum Procedure {
   MOVE_ARCHIVE(cluster -> new ArchiveChanges(cluster).move()),
   RESTORE_DAMAGED(cluster -> new DamagedArchive(cluster).run()),
   CHANGE_SETTINGS(cluster -> cluster.settings.run()),
-  DELETE_RUNNING_TIMELINE(MistakenTimelineDeletion::run);
+  DELETE_RUNNING_TIMELINE(MistakenTimelineDeletion::run),
+  PROMOTE_REPLICA(DirectoryCopies::putBackAll);
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Consumer<Cluster> action;
@@ -59,6 +60,7 @@ public enum Procedure {
     return switch (this) {
       case RESTORE_REGION,
           PUT_BACK,
+          PROMOTE_REPLICA,
           FAIL_OVER,
           REMOVE_REPLICA,
           LOSE_REGION,
@@ -67,7 +69,7 @@ public enum Procedure {
           CHANGE_INDEX,
           ROTATE_SECRET,
           RECOVER,
-          UNDO_RECOVERY,
+          RECOVER_BY_MISTAKE,
           RESTORE_ELSEWHERE,
           MISTYPE_ARCHIVE,
           RESTORE_DAMAGED ->
@@ -82,8 +84,9 @@ public enum Procedure {
       case FAIL_OVER,
           CLONE,
           PUT_BACK,
+          PROMOTE_REPLICA,
           RECOVER,
-          UNDO_RECOVERY,
+          RECOVER_BY_MISTAKE,
           ROLL_OUT,
           ROLLING_RESTART,
           COMPETING_RESTARTS,
@@ -100,7 +103,14 @@ public enum Procedure {
   /// Whether the operator accepts that a region loses its recent changes.
   boolean losesWrites() {
     return switch (this) {
-      case RESTORE_REGION, PUT_BACK, LOSE_REGION, LOSE_REGION_DURING_FILL, RECOVER -> true;
+      case RESTORE_REGION,
+          PUT_BACK,
+          PROMOTE_REPLICA,
+          LOSE_REGION,
+          LOSE_REGION_DURING_FILL,
+          RECOVER,
+          RECOVER_BY_MISTAKE ->
+          true;
       default -> false;
     };
   }

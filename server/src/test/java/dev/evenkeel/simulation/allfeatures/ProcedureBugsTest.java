@@ -136,13 +136,8 @@ class ProcedureBugsTest extends MutantSuite {
               "List<Integer> lost = lostNodes(system);",
               "List<Integer> lost = lostNodes(system); if (!lost.isEmpty()) throw new IOException(\"injected failure\");",
               INJECTED);
-      case UNDO_RECOVERY ->
-          new Bug(
-              "the archive stays fenced",
-              "service/archive/FencedArchive.java",
-              "objects.put(PREFIX + cluster.region(),",
-              "if (objects.get(PREFIX + cluster.region()) == null) objects.put(PREFIX + cluster.region(),",
-              "timed out waiting until all processes serve");
+      case RECOVER_BY_MISTAKE -> rejected("RejoinReplica");
+      case PROMOTE_REPLICA -> rejected("PromoteReplica");
       case SCRUB_REPAIR -> rejected("RepairPartition").within(2);
       case CHANGE_PACE ->
           new Bug(

@@ -7,7 +7,6 @@ import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.global.Site;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,34 +33,30 @@ final class QuorumLoss {
     List<ZonedNode> nodes = new ArrayList<>(cluster.storageNodes());
     Collections.shuffle(nodes, all.random);
     List<ZonedNode> lost = nodes.subList(0, 2);
+    NewEpoch epoch = new NewEpoch(cluster);
     lost.forEach(ZonedNode::stop);
     all.sleepUpTo(2 * SECOND);
+    recover(epoch, nodes.subList(2, nodes.size()), lost.subList(all.random.nextInt(2), 2));
+  }
+
+  /// Stops the cluster, and forms it again.
+  ///
+  /// @param returning the nodes that start with their old disks, before those are replaced
+  void recover(NewEpoch epoch, List<ZonedNode> survivors, List<ZonedNode> returning) {
     cluster.region.nodes().forEach(ZonedNode::stop);
     long stopped = all.now();
-    cluster.tables.values().forEach(CheckedTable::pause);
+    epoch.abandon();
     all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
-    cluster.global().view.lose();
 
-    SimulatedRecovery recovery =
-        new SimulatedRecovery(cluster.calls, nodes.subList(2, nodes.size()));
+    SimulatedRecovery recovery = new SimulatedRecovery(cluster.calls, survivors);
     Recovery.Plan plan = recovery.confirm(cluster.bucket.decrypted());
     all.note("recovered: " + plan);
-    cluster.triggers.expectCopy();
-    cluster.destinations.expectCopy();
-    cluster.housekeeping.forget();
     recovery.startSurvivors();
-    recovery.bringBack(lost.subList(all.random.nextInt(2), 2));
+    recovery.bringBack(returning);
     recovery.replaceLost();
-    if (cluster.needsRepair()) {
-      // As after putting a region back, the manual keeps clients away and repairs the replica.
-      cluster.repairFromPeer();
-    }
-    cluster.abandoned.addAll(cluster.everUsed);
-    cluster.everUsed.clear();
-    cluster.use(
-        Site.TABLE,
-        all.global.replica(all.unique("replica") + " in " + cluster.name(), cluster.clock));
-    List.of(Cluster.ORDERS, Cluster.PLAIN).forEach(name -> check(name, plan, stopped));
+
+    epoch.regionalTables().forEach(name -> check(name, plan, stopped));
+    epoch.startRejoining().run();
     cluster.admin.awaitHealthy();
     all.checkConvergence();
   }

@@ -97,8 +97,7 @@ final class RegionRestore {
         || at < lost.everUsed.getFirst().since + LAG_MAX
         || lost.clock.isAmbiguous(shown)
         || lost.clock.hasStepIn(new Period(at - LAG_MAX, at + LAG_MAX))
-        || lost.clock.shownAt(all.now()) - shown > CATALOGUE_HISTORY
-        || lost.powerFailures.stream().anyMatch(failure -> Math.abs(failure - at) < LAG_MAX);
+        || lost.clock.shownAt(all.now()) - shown > CATALOGUE_HISTORY;
   }
 
   /// Counts a restore, and returns whether it has failed.

@@ -11,7 +11,6 @@ import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The procedures for one region's replica of the global table. Each ends with a replica in every
 /// region.
@@ -22,9 +21,18 @@ final class ReplicaChanges {
   private final Cluster peer;
 
   ReplicaChanges(Cluster cluster) {
+    this(
+        cluster,
+        cluster.deployment.any(
+            cluster.deployment.others(cluster).stream()
+                .filter(ReplicaChanges::hasReplica)
+                .toList()));
+  }
+
+  ReplicaChanges(Cluster cluster, Cluster peer) {
     this.cluster = cluster;
     this.all = cluster.deployment;
-    this.peer = all.any(all.others(cluster).stream().filter(ReplicaChanges::hasReplica).toList());
+    this.peer = peer;
   }
 
   private static boolean hasReplica(Cluster cluster) {
@@ -33,22 +41,10 @@ final class ReplicaChanges {
 
   /// Stops the region for a while. The clients of the others continue.
   void failOver() {
-    // The archive may get a gap if all replicas crash during an election.
-    if (hasElection()) {
-      cluster.notePowerFailure();
-    }
     cluster.region.nodes().forEach(ZonedNode::stop);
     all.sleepUpTo(10 * SECOND);
     cluster.calls.startRegion();
     all.sleepUpTo(3 * SECOND);
-  }
-
-  private boolean hasElection() {
-    return cluster.region.nodes().stream()
-        .filter(node -> node.machine().isUp())
-        .flatMap(node -> Stream.ofNullable(node.storage()))
-        .flatMap(node -> node.replicas().stream())
-        .anyMatch(replica -> replica.state().hasItems() && replica.leader() == 0);
   }
 
   void remove() {

@@ -90,11 +90,7 @@ public enum Trouble {
       case FULL_BUCKET -> toggle(on -> cluster.bucket.store().isFull = on);
       case FULL_DISK -> toggle(on -> node.machine().store().full(on));
       case NODE_CRASH -> once(() -> crash(node, random));
-      case POWER_FAILURE ->
-          once(() -> {
-            cluster.notePowerFailure();
-            cluster.region.nodes().forEach(each -> crash(each, random));
-          });
+      case POWER_FAILURE -> once(() -> cluster.region.nodes().forEach(each -> crash(each, random)));
       case PAUSE -> once(() -> pause(node, random));
       case STALLED_RETURN -> stallReturn(cluster, node);
       case PAUSED_MAJORITY -> once(() -> pauseAllBut(node, cluster));

@@ -27,7 +27,7 @@ final class WrongClocks {
   void run() {
     // A day that passes meanwhile would expire everything rightly.
     all.awaitCalm();
-    all.hasUnreliableClocks = true;
+
     cluster.housekeeping.protect();
     calls.create(
         table, ",'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}");

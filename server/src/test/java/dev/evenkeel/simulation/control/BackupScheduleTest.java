@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.control;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.simulation.RegionCopy;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
@@ -116,7 +117,7 @@ class BackupScheduleTest {
     calls.stopRegion();
     RegionCopy copy = new RegionCopy(calls.region);
     Calls clone = cluster(calls.region.namesake(), new ObservedObjects());
-    copy.startIn(clone.region);
+    copy.forkIn(clone, ForkNotice.Way.CLONE);
     calls.startRegion();
     awaitAlarm(clone, "copied data directories");
     calls.sleep(40 * SECOND);

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.control;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.environment.Bucket;
@@ -300,7 +301,7 @@ class BulkPutTest {
     calls.stopRegion();
     ZonedRegion clone = region.namesake();
     clone.archiveAll(new MemoryObjectStore());
-    new RegionCopy(region).startIn(clone);
+    new RegionCopy(region).forkIn(new Calls(clone), ForkNotice.Way.CLONE);
     assertThat(new BulkPuts(new Calls(clone)).awaitEnd(job).body()).contains("CANCELLED", "copied");
     clone.nodes().forEach(ZonedNode::stop);
     calls.startRegion();
@@ -316,7 +317,7 @@ class BulkPutTest {
     assertEnd(job, "COMPLETED", 5_000, 0);
     calls.sleep(5 * Calls.SECOND);
     calls.stopRegion();
-    copy.startIn(region);
+    copy.forkIn(calls, ForkNotice.Way.PUT_BACK);
     assertThat(puts.awaitEnd(job).body()).contains("CANCELLED", "copied");
     assertThat(puts.items(TABLE)).hasSizeLessThan(5_000);
   }

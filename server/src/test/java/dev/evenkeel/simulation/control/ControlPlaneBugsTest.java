@@ -61,14 +61,6 @@ class ControlPlaneBugsTest extends MutantSuite {
             .caughtBy(
                 "MistakenRecoveryTest.separatelyRecoveredNodesStopWritingAndPage",
                 "recovered twice"),
-        mutant("restores the users of an undone recovery")
-            .patch(
-                "service/archive/FencedArchive.java",
-                "(cluster.replaces(current) || cluster.rivals(current))",
-                "false")
-            .caughtBy(
-                "MistakenRecoveryTest.restoreHasTheUsersOfTheClusterThatContinued",
-                "the restored users"),
         mutant("returns all items of a read transaction")
             .patch(
                 "replication/replica/MultiReads.java",

@@ -2,14 +2,15 @@ package dev.evenkeel.simulation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.ZonedNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,13 +49,9 @@ class MistakenRecoveryTest {
     run.node(1).stop();
     for (ZonedNode node : healthy) {
       assertThat(node.guards().stopReason())
-          .contains("still serving, and holds NEWER DATA", "evenkeel dump", "evenkeel unblock");
-      node.guards().unblock();
-      node.resume(false);
+          .contains("still serving, and holds NEWER DATA", "evenkeel dump", "evenkeel recover");
     }
-    run.node(1).resume(true);
-
-    calls.await("all nodes serve", calls.region::serves);
+    recoverAgain(healthy, null);
     Guarantee.KEPT.require(
         acknowledged.size() == 13 && calls.scan("left").equals(acknowledged), "writes are lost");
   }
@@ -80,8 +77,7 @@ class MistakenRecoveryTest {
     restart(winner);
     assertThat(put(winner)).as("after a restart").contains("recovered twice");
     winner.stop();
-    winner.guards().unblock();
-    winner.resume(false);
+    recoverAgain(List.of(winner), null);
     assertThat(put(winner)).isEqualTo("{}");
   }
 
@@ -93,32 +89,34 @@ class MistakenRecoveryTest {
     calls.ok("iam:CreateUser", "Action=&UserName=alice");
     calls.sleep(5 * Calls.SECOND);
     calls.region.nodes().forEach(ZonedNode::stop);
-    ClusterId original = ClusterId.parse(run.node(1).savedCluster().id());
     SimulatedRecovery recovery = new SimulatedRecovery(calls, List.of(run.node(1)));
     recovery.confirm(run.archive);
     recovery.startSurvivors();
     calls.sleep(10 * Calls.SECOND);
     String undone = timeline();
     run.node(1).stop();
-    recovery.undo(original);
+    List<ZonedNode> former = List.of(run.node(2), run.node(3));
+    recovery.bringBack(former);
+    recoverAgain(former, run.archive);
     calls.ok("iam:DeleteUser", "Action=&UserName=alice");
     calls.ok("iam:CreateUser", "Action=&UserName=bob");
     calls.sleep(10 * Calls.SECOND);
     assertThat(timeline()).isNotEqualTo(undone);
     Calls restored = new Calls(Calls.start(2, 3, 1, it -> it.archiveAll(run.archive)).region);
 
-    String summary =
-        restored
-            .ok("RestoreRegion", "{'Region':'%s'}".formatted(isFromUndone ? undone : timeline()))
-            .body();
+    restored.ok("RestoreRegion", "{'Region':'%s'}".formatted(isFromUndone ? undone : timeline()));
 
     assertThat(restored.ok("iam:ListUsers", "Action=").body())
         .as("the restored users")
         .contains("bob")
         .doesNotContain("alice");
-    assertThat(summary.contains(undone + " is from an undone recovery"))
-        .as(summary)
-        .isEqualTo(!isFromUndone);
+  }
+
+  private void recoverAgain(List<ZonedNode> nodes, @Nullable ObjectStore archive) {
+    SimulatedRecovery recovery = new SimulatedRecovery(calls, nodes);
+    recovery.confirm(archive);
+    recovery.startSurvivors();
+    recovery.replaceLost();
   }
 
   private String timeline() {

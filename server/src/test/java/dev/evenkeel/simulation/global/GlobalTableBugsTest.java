@@ -237,39 +237,19 @@ class GlobalTableBugsTest extends MutantSuite {
                 "!callBack(sender).contains(request.run())",
                 "callBack(sender).isEmpty()")
             .caughtBy(
-                "RegionHistoryTest.aCloneChangesNothingAndCanBecomeRegional",
-                "assertThat(clone.once(\"DeleteTable\", Site.NAMED).body())"),
-        mutant("never fences a replica")
-            .patch(
-                "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
-            .caughtBy(
-                "RegionHistoryTest.aRegionThatIsPutBackIsRefilledAndKeepsItsNewWrites",
-                "assertComplete(east, west)"),
+                "RegionHistoryTest.aSnapshotThatRunsBesideItsOriginalChangesNothing",
+                "assertThat(clone.once(\"DeleteTable\", Site.NAMED).isOk())"),
         mutant("ignores the runs that a peer has witnessed")
-            .patch("service/globaltable/HistoryGate.java", "fencing::fenceAll", "_ -> {}")
+            .patch("service/globaltable/HistoryGate.java", "throw region.stopAsCopy();", "")
             .caughtBy(
-                "RegionHistoryTest.aCopyThatIsOnlyOneWriteOldIsRefilled",
-                "assertComplete(east, west)"),
-        mutant("reacts only once to each other history")
+                "RegionHistoryTest.aSnapshotThatIsOnlyOneWriteOldIsStopped", "the copy stops"),
+        mutant("lists no unsent deletion")
             .patch(
-                "cluster/catalogue/RegionHistory.java",
-                "if (!state.ids().contains(witnessed.getLast())) {",
-                "if (!state.ids().contains(witnessed.getLast()) && !state.abandoned.contains(witnessed.getLast())) { record.update(it -> new State(it.runs, List.of(witnessed.getLast())));")
+                "service/globaltable/UnsentVersions.java",
+                "if (isCompared &&",
+                "if (isCompared && !entry.isDeleted() &&")
             .caughtBy(
-                "RegionHistoryTest.aRegionIsRefilledEachTimeThatItsCloneHasTakenItsPlace",
-                "assertComplete(east, west)"),
-        mutant("keeps the deleted items of a copy")
-            .patch(
-                "service/globaltable/send/PageComparison.java",
-                "new StaleItems(sender).discard(missing.stream().map(items::get).toList(), deletedThere);",
-                "")
-            .caughtBy(
-                "RegionHistoryTest.regionsThatAreBothPutBackEndWithTheLaterCopy",
-                "assertComplete(east, west)"),
-        mutant("deletes a new write that is below the floor of a peer")
-            .patch("service/globaltable/send/StaleItems.java", ".filter(isStale)", "")
-            .caughtBy(
-                "RegionHistoryTest.aWriteWithASlowClockIsReportedInsteadOfDeleted",
-                "awaitStatus(east, \"slow\")"));
+                "RegionHistoryTest.aPeerStopsASnapshotWhoseWritesAreThenListed",
+                "unsent(west).getLast()"));
   }
 }

@@ -2,17 +2,21 @@ package dev.evenkeel.simulation.global;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.data.admin.ForkNotice;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.RegionCopy;
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.SimulatedFork;
 import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.tools.client.Responses;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,17 +87,38 @@ class RegionHistoryTest {
 
   private static void putBack(Site site, RegionCopy copy) {
     site.calls.stopRegion();
-    copy.startIn(site.calls.region);
+    copy.forkIn(site.calls, ForkNotice.Way.PUT_BACK);
+  }
+
+  private static void putBackSnapshot(Site site, RegionCopy copy) {
+    site.calls.stopRegion();
+    copy.startAsSnapshotIn(site.calls.region);
     awaitServing(site);
   }
 
-  private Site startClone(Site original, RegionCopy copy) {
+  /// Returns the keys of the unsent puts, and then those of the unsent deletions.
+  private static List<List<String>> unsent(Site site) {
+    ClientResponse page = site.calls.ok("ListUnsentWrites", Site.NAMED);
+    Map<String, List<String>> keys =
+        new TreeMap<>(Map.of("items", new ArrayList<>(), "deletions", new ArrayList<>()));
+    while (true) {
+      Map<String, AttributeValue> json = page.json();
+      keys.forEach((name, list) ->
+          Responses.objects(json.get(name))
+              .forEach(key -> list.add(Responses.text(Responses.members(key.get("p")).get("S")))));
+      String token = Calls.member(page, "nextToken");
+      if (token.isEmpty()) {
+        return List.of(keys.get("items").stream().sorted().toList(), keys.get("deletions"));
+      }
+      page =
+          site.calls.ok(
+              "ListUnsentWrites", "{'TableName':'global','NextToken':'%s'}".formatted(token));
+    }
+  }
+
+  private Site cloneOf(Site original) {
     ZonedRegion region = original.calls.region.namesake();
-    region.archiveAll(original.calls.region.archive());
-    Site clone = world.connectOutbound(region, new Calls(region));
-    copy.startIn(region);
-    awaitServing(clone);
-    return clone;
+    return world.connectOutbound(region, new Calls(region));
   }
 
   /// Changes items in both regions, and waits until the first tombstones are gone.
@@ -137,7 +162,7 @@ class RegionHistoryTest {
   }
 
   @Test
-  void recoveredRegionIsRefilledWithWhatOnlyItsLostNodesHad() {
+  void aRecoveredRegionRejoinsWithWhatOnlyItsLostNodesHad() {
     Site north = connect("north", 3);
     List<ZonedNode> nodes = List.copyOf(north.calls.region.nodes());
     world.sites().forEach(site -> site.calls.startRegion());
@@ -156,6 +181,7 @@ class RegionHistoryTest {
     recovery.confirm(null);
     recovery.startSurvivors();
     recovery.bringBack(nodes.subList(1, 3));
+    north.rejoin();
     put(north, "later", "new");
     north.awaitValue("deleted", null);
     for (Site site : List.of(north, west)) {
@@ -165,78 +191,59 @@ class RegionHistoryTest {
   }
 
   @Test
-  void aCloneChangesNothingAndCanBecomeRegional() {
+  void aForkedCloneIsRegionalAndChangesNothing() {
     start(west);
     long generation = generation();
-    Site clone = startClone(west, copy(west));
+    Site clone = cloneOf(west);
+    copy(west).forkIn(clone.calls, ForkNotice.Way.CLONE);
+    assertThat(clone.replicas()).isEmpty();
     clone.delete("kept");
-    clone.put("test", "clone");
-    assertThat(clone.once("DeleteTable", Site.NAMED).body()).contains("as a clone");
-    awaitStatus(clone, "rejects this cluster as a clone");
     writeMore();
-    clone.removeLost(east);
-    clone.calls.awaitActive(Site.TABLE);
-    assertThat(clone.get("test")).isEqualTo("clone");
     clone.calls.delete(Site.TABLE);
-
     assertComplete(east, west);
     assertThat(generation()).isEqualTo(generation);
   }
 
   @Test
-  void aCloneThatStartsFirstOnTheSameArchiveChangesNothing() {
-    east.calls.region.archiveAll(new MemoryObjectStore());
+  void aSnapshotThatRunsBesideItsOriginalChangesNothing() {
     start(west);
     long generation = generation();
-    east.calls.stopRegion();
-    Site clone = startClone(east, new RegionCopy(east.calls.region));
-    clone.delete("kept");
+    Site clone = cloneOf(west);
+    copy(west).startAsSnapshotIn(clone.calls.region);
+    awaitServing(clone);
+    clone.once("DeleteItem", "{" + Site.key("kept") + "}");
     assertThat(clone.once("DeleteTable", Site.NAMED).isOk()).isFalse();
-    sleep(3);
-    east.calls.startRegion();
     writeMore();
-
     assertComplete(east, west);
     assertThat(generation()).isEqualTo(generation);
   }
 
   @Test
-  void aRegionThatIsPutBackIsRefilledAndKeepsItsNewWrites() {
+  void aPeerStopsASnapshotWhoseWritesAreThenListed() {
     start(west);
     RegionCopy copy = copy(west);
     writeMore();
     world.isolate(west);
-    putBack(west, copy);
-    put(west, "after", "acknowledged");
-    delete(west, "new 3");
-    sleep(3);
+    west.calls.region.clockError(-HOUR_MICROS);
+    putBackSnapshot(west, copy);
+    west.put("after", "acknowledged");
+    west.delete("kept");
     world.heal();
+
+    SimulatedFork.runOnceStopped(west.calls, ForkNotice.Way.PUT_BACK);
+    assertThat(unsent(west).getFirst()).contains("after");
+    assertThat(unsent(west).getLast()).containsExactly("kept");
+    west.calls.region.clockError(0);
+    west.rejoin();
     assertComplete(east, west);
 
     putBack(west, copy);
+    west.rejoin();
     assertComplete(east, west);
   }
 
   @Test
-  void aRegionIsRefilledEachTimeThatItsCloneHasTakenItsPlace() {
-    start(west);
-    Site clone = startClone(west, copy(west));
-    for (int i = 0; i < 2; i++) {
-      // A floor that has risen would reveal the other history.
-      world.drop(request -> request.operation().equals("Exchange"));
-      sleep(1);
-      world.route(clone);
-      put(east, "missed " + i, "new");
-      clone.awaitValue("missed " + i, "new");
-      sleep(1);
-      world.route(west);
-      world.heal();
-      assertComplete(east, west);
-    }
-  }
-
-  @Test
-  void aCopyThatIsOnlyOneWriteOldIsRefilled() {
+  void aSnapshotThatIsOnlyOneWriteOldIsStopped() {
     start(west);
     world.drop(request -> request.operation().equals("Exchange"));
     RegionCopy copy = copy(west);
@@ -244,14 +251,33 @@ class RegionHistoryTest {
     west.awaitValue("new", "new");
     sleep(1);
     world.isolate(west);
-    putBack(west, copy);
+    putBackSnapshot(west, copy);
     world.heal();
-    // The floor must not pass the write before a pass has sent it again.
-    world.drop(request -> request.operation().equals("Compare"));
-    sleep(8);
+    SimulatedFork.runOnceStopped(west.calls, ForkNotice.Way.PUT_BACK);
+    west.rejoin();
+    assertComplete(east, west);
+  }
+
+  @Test
+  void aRejoinListsOnlyWhatWasNotSentAndKeepsTheLocalSettings() {
+    start(west);
+    west.calls.recovery(Site.TABLE, true);
+    west.calls.ok("UpdateTable", "{'TableName':'global','DeletionProtectionEnabled':true}");
+    world.isolate(west);
+    List<String> keys = IntStream.range(100, 400).mapToObj(i -> "unsent " + i).toList();
+    keys.forEach(key -> west.put(key, "new"));
+    west.calls.stopRegion();
+    new RegionCopy(west.calls.region).forkIn(west.calls, ForkNotice.Way.PUT_BACK);
     world.heal();
 
+    assertThat(west.once("PutItem", "{" + Site.item("a", "b", "") + "}").body())
+        .contains("replicas rejoin");
+    assertThat(unsent(west)).containsExactly(keys, List.of());
+    west.rejoin();
     assertComplete(east, west);
+    assertThat(west.describe().body()).contains("\"DeletionProtectionEnabled\":true");
+    assertThat(west.calls.ok("DescribeContinuousBackups", Site.NAMED).body())
+        .doesNotContain("DISABLED");
   }
 
   @Test
@@ -263,8 +289,8 @@ class RegionHistoryTest {
     RegionCopy copy = copy(east);
     put(east, "renewed", "new");
     writeMore();
-    world.drop(request -> request.operation().equals("Compare"));
     putBack(east, copy);
+
     for (int i = 0; i < 3; i++) {
       assertThat(east.once("UpdateTable", Site.replicaUpdate("Delete", west)).isOk()).isFalse();
       assertThat(west.once("DeleteTable", Site.NAMED).isOk()).isFalse();
@@ -272,15 +298,14 @@ class RegionHistoryTest {
           .isFalse();
       sleep(1);
     }
-    assertThat(awaitStatus(east, "east was put back")).doesNotContain("lagMillis");
-    world.heal();
-
+    awaitStatus(east, "OUTDATED");
+    east.rejoin();
     assertComplete(east, west);
     east.removeReplica(west);
   }
 
   @Test
-  void regionsThatAreBothPutBackEndWithTheLaterCopy() {
+  void regionsThatAreBothPutBackEndWithThePromotedCopy() {
     start(west);
     RegionCopy earlier = copy(east);
     writeMore();
@@ -290,15 +315,33 @@ class RegionHistoryTest {
     world.cut(east, west);
     putBack(east, earlier);
     putBack(west, later);
-    put(east, "east", "after");
-    put(west, "west", "after");
     world.heal();
-
+    west.promote();
+    put(west, "west", "after");
+    east.rejoin();
+    put(east, "east", "after");
     assertComplete(east, west);
   }
 
   @Test
-  void twoRegionsAreRefilledFromAThirdThatWasUnreachable() {
+  void whatAPromotedCopyLacksIsListed() {
+    start(west);
+    RegionCopy earlier = copy(east);
+    writeMore();
+    RegionCopy later = copy(west);
+    world.cut(east, west);
+    putBack(east, earlier);
+    putBack(west, later);
+    world.heal();
+    east.promote();
+
+    List<List<String>> unsent = unsent(west);
+    assertThat(unsent.getFirst()).hasSize(31).contains("changed", "new 0", "new 1");
+    assertThat(unsent.getLast()).containsExactlyInAnyOrder("from before", "deleted 1", "deleted 2");
+  }
+
+  @Test
+  void twoRegionsRejoinAThirdThatWasUnreachable() {
     Site north = connect("north", 1);
     start(west, north);
     east.calls.stopRegion();
@@ -310,11 +353,25 @@ class RegionHistoryTest {
     putBack(west, ofWest);
     world.heal();
     world.isolate(north);
-    put(west, "after", "acknowledged");
-    sleep(5);
+    assertThat(
+            west.calls
+                .until(
+                    "RejoinReplica",
+                    Site.NAMED,
+                    response -> response.body().contains("east: outdated"))
+                .body())
+        .contains("replicas promote");
     world.heal();
+    assertThat(
+            west.calls
+                .until(
+                    "PromoteReplica",
+                    "{'TableName':'global','DryRun':true}",
+                    response -> !response.isOk())
+                .body())
+        .contains("north is up to date");
     world.setUnreliable(true);
-    sleep(10);
+    List.of(west.startRejoining(), east.startRejoining()).forEach(Runnable::run);
     world.setUnreliable(false);
 
     assertComplete(east, west, north);
@@ -329,7 +386,7 @@ class RegionHistoryTest {
     put(north, "north", "new");
     writeMore();
     putBack(east, copy);
-
+    east.rejoin();
     assertComplete(east, west, north);
   }
 
@@ -341,7 +398,8 @@ class RegionHistoryTest {
     east.removeReplica(west);
     putBack(west, copy);
 
-    awaitStatus(west, "REMOVED");
+    west.calls.until(
+        "RejoinReplica", Site.NAMED, response -> response.body().contains("east has removed"));
     assertThat(west.get("deleted 1")).isEqualTo("old");
     assertThat(east.items()).isEqualTo(expected);
   }
@@ -358,8 +416,9 @@ class RegionHistoryTest {
     putBack(west, copy);
     sleep(5);
     world.heal();
-
-    assertComplete(east, west);
+    west.rejoin();
+    sleep(5);
+    assertThat(west.items()).isEqualTo(expected);
   }
 
   @Test
@@ -380,47 +439,7 @@ class RegionHistoryTest {
   }
 
   @Test
-  void aWriteWithASlowClockIsReportedInsteadOfDeleted() {
-    start(west);
-    RegionCopy copy = copy(west);
-    writeMore();
-    world.isolate(west);
-    west.calls.region.clockError(-HOUR_MICROS);
-    putBack(west, copy);
-    put(west, "slow", "acknowledged");
-    world.heal();
-
-    awaitStatus(east, "slow");
-    west.calls.until(
-        "RepairReplicas", "{'TableName':'global','From':'west'}", ClientResponse::isOk);
-    assertComplete(east, west);
-  }
-
-  @Test
-  void aWriteThatIsNewerThanTheCopyLosesToATombstoneBelowTheFloor() {
-    start(west);
-    RegionCopy copy = copy(east);
-    sleep(5);
-    // A pass collects tombstones after it has compared their page.
-    world.drop(request -> request.from().equals("west") && request.operation().equals("Compare"));
-    sleep(1);
-    delete(west, "kept");
-    sleep(2);
-    Runnable reconnect = world.isolate(east);
-    east.calls.region.clockError(-HOUR_MICROS);
-    putBack(east, copy);
-    east.put("kept", "older than the deletion");
-    assertThat(west.hasTombstones()).isTrue();
-    reconnect.run();
-
-    east.calls.until(
-        "Scan", Site.NAMED, response -> response.isOk() && !response.body().contains("kept"));
-    world.heal();
-    assertComplete(east, west);
-  }
-
-  @Test
-  void restartsLostDisksAndANewPairingFenceNothing() {
+  void restartsLostDisksAndANewPairingStopNothing() {
     Site north = connect("north", 3);
     start(west, north);
     long generation = generation();

@@ -136,6 +136,42 @@ public final class Site {
         response -> response.isOk() || !replicas().contains(lost.name()));
   }
 
+  /// Replaces the outdated replica, and waits until the new one is complete.
+  public void rejoin() {
+    startRejoining().run();
+  }
+
+  /// Returns what waits for the new replica, which stays empty while any region is outdated.
+  public Runnable startRejoining() {
+    String outdated = Calls.member(describe(), "TableId");
+    calls.until(
+        "RejoinReplica",
+        NAMED,
+        response -> response.isOk() || response.body().contains("not an outdated"));
+    return () ->
+        calls.until(
+            "DescribeTable",
+            NAMED,
+            response ->
+                Calls.member(response, "TableStatus").equals("ACTIVE")
+                    && !Calls.member(response, "TableId").equals(outdated));
+  }
+
+  /// Promotes the outdated replica, once all other regions respond.
+  ///
+  /// @return the regions that remain
+  public List<String> promote() {
+    calls.untilOk("PromoteReplica", "{'TableName':'global','DryRun':true}", "\"removed\":[]");
+    calls.until(
+        "PromoteReplica",
+        NAMED,
+        response -> response.isOk() || response.body().contains("not an outdated"));
+    return Calls.members(
+        calls.untilOk(
+            "DescribeReplicas", NAMED, body -> !body.contains("\"global\",\"status\":\"OUTDATED")),
+        "region");
+  }
+
   public List<String> replicas() {
     return Calls.members(describe(), "RegionName");
   }

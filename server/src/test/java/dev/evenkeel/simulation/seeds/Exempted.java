@@ -15,10 +15,9 @@ public record Exempted(String name, long exempt, long checks) {
     return new Exempted(name, exempt + other.exempt, checks + other.checks);
   }
 
-  /// Whether most checks are exempt, so that a passing search would say little about them. A listed
-  /// fault of the product is expected to show.
+  /// Whether most checks are exempt, so that a passing search would say little about them.
   boolean isExcessive() {
-    return !name.startsWith("FAULT_") && checks >= CHECKS_MIN && 2 * exempt > checks;
+    return checks >= CHECKS_MIN && 2 * exempt > checks;
   }
 
   @Override

@@ -5,6 +5,7 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static dev.evenkeel.simulation.trigger.TriggeredTable.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.simulation.RegionCopy;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedFunctions;
@@ -130,8 +131,8 @@ class OwnershipTest {
               received.add(TriggeredTable.letters(call));
               return OK;
             });
-    new RegionCopy(table.region).startIn(clone);
     Calls calls = new Calls(clone);
+    new RegionCopy(table.region).forkIn(calls, ForkNotice.Way.CLONE);
     calls.ok("PutItem", "{'TableName':'orders','Item':{'p':{'S':'a'},'v':{'S':'a'}}}");
     calls.until("ListAlarms", "{}", alarms -> alarms.body().contains("disabled automatically"));
     assertThat(received).isEmpty();

@@ -40,6 +40,7 @@ class ConnectionOptionsTest {
           "restore region",
           "recover",
           "unblock",
+          "fork",
           "dump",
           "migrate",
           "rehearse",

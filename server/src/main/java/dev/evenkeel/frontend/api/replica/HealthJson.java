@@ -23,7 +23,9 @@ public final class HealthJson {
     ReplicaStatus status = health.status();
     return new GlobalTableReport(
         health.table().name(),
-        global.isMember() ? health.table().visibleStatus().name() : "REMOVED",
+        global.isMember()
+            ? health.table().visibleStatus().name()
+            : global.isOutdated() ? "OUTDATED" : "REMOVED",
         global.definition().coordinator().region(),
         ScrubOperations.time(status.updatedMillis()),
         time(status.report().lowestFloor()),

@@ -15,15 +15,17 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.ReplicaHealth;
 import dev.evenkeel.service.globaltable.ReplicaRepair;
+import dev.evenkeel.service.globaltable.UnsentVersions;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The admin operations that report on global tables, verify and repair them, and remove lost
-/// regions.
+/// The admin operations that report on global tables, verify and repair them, and handle lost
+/// regions and outdated replicas.
 public record ReplicaOperations(GlobalTables tables) {
   private static final Shape<String> NAME = Shape.string(1, 1_024);
 
@@ -52,12 +54,30 @@ public record ReplicaOperations(GlobalTables tables) {
       REMOVE.required("Regions", Shape.list(NAME, 1, GlobalDefinition.REPLICAS_MAX));
   private static final Structure REMOVE_INPUT = REMOVE.build();
 
+  private static final Structure.Builder UNSENT = Structure.of("ListUnsentWritesInput");
+  private static final Member<String> LISTED = UNSENT.required("TableName", NAME);
+  private static final Member<String> UNSENT_TOKEN =
+      UNSENT.optional("NextToken", Shape.string(0, 16_384));
+  private static final Structure UNSENT_INPUT = UNSENT.build();
+
+  private static final Structure.Builder REJOIN = Structure.of("RejoinReplicaInput");
+  private static final Member<String> REJOINED = REJOIN.required("TableName", NAME);
+  private static final Structure REJOIN_INPUT = REJOIN.build();
+
+  private static final Structure.Builder PROMOTE = Structure.of("PromoteReplicaInput");
+  private static final Member<String> PROMOTED = PROMOTE.required("TableName", NAME);
+  private static final Member<Boolean> DRY_RUN = PROMOTE.optional("DryRun", Shape.bool());
+  private static final Structure PROMOTE_INPUT = PROMOTE.build();
+
   public List<JsonOperation> all() {
     return List.of(
         new JsonOperation("DescribeReplicas", DESCRIBE_INPUT, this::describe),
         new JsonOperation("VerifyReplicas", VERIFY_INPUT, this::verify),
         new JsonOperation("RepairReplicas", REPAIR_INPUT, this::repair),
-        new JsonOperation("RemoveLostReplicas", REMOVE_INPUT, this::removeLost));
+        new JsonOperation("RemoveLostReplicas", REMOVE_INPUT, this::removeLost),
+        new JsonOperation("ListUnsentWrites", UNSENT_INPUT, this::listUnsent),
+        new JsonOperation("RejoinReplica", REJOIN_INPUT, this::rejoin),
+        new JsonOperation("PromoteReplica", PROMOTE_INPUT, this::promote));
   }
 
   private Table table(String name) {
@@ -139,6 +159,45 @@ public record ReplicaOperations(GlobalTables tables) {
       throw ApiException.validation(
           "invalid NextToken; pass the nextToken of the previous response");
     }
+  }
+
+  private JsonOut listUnsent(Members request, Permissions permissions) {
+    String name = request.need(LISTED);
+    if (!permissions.allowsKeysOf(name)) {
+      throw ApiException.of(
+          ApiException.Kind.ACCESS_DENIED,
+          "The response has the keys of items, so it also needs evenkeel:ListHotKeys on " + name);
+    }
+    Bytes from = position(request.get(UNSENT_TOKEN, ""));
+    UnsentVersions.@Nullable Keys unsent =
+        PeerClient.orFail(
+                "of a replica", () -> Optional.ofNullable(tables.outdated().unsent(name, from)))
+            .orElse(null);
+    JsonOut out = JsonOut.start().bool("replaced", unsent == null);
+    if (unsent != null) {
+      out.array("items");
+      unsent.items().forEach(out::item);
+      out.endArray().array("deletions");
+      unsent.deletions().forEach(out::item);
+      out.endArray().string("nextToken", HexFormat.of().formatHex(unsent.next().array()));
+    }
+    return out;
+  }
+
+  private JsonOut rejoin(Members request) {
+    return PeerClient.orFail(
+        "of a replica",
+        () -> {
+          tables.outdated().rejoin(request.need(REJOINED));
+          return JsonOut.start();
+        });
+  }
+
+  private JsonOut promote(Members request) {
+    return JsonOut.start()
+        .strings(
+            "removed",
+            tables.outdated().promote(request.need(PROMOTED), request.get(DRY_RUN, false)));
   }
 
   private JsonOut removeLost(Members request) {

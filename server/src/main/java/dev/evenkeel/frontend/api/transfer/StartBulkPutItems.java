@@ -19,9 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Starts writing the items under a prefix to an existing table.
-///
-/// @param beforeStart called before a bulk put is stored
-record StartBulkPutItems(TableResolver tables, TransferRequests requests, Runnable beforeStart)
+record StartBulkPutItems(TableResolver tables, TransferRequests requests)
     implements Operation.Blocking {
   private static final long UNITS_MIN = 1_024;
 
@@ -104,7 +102,6 @@ record StartBulkPutItems(TableResolver tables, TransferRequests requests, Runnab
                   requests.bucket(spec.bucket(), "inputS3Configuration.s3Bucket");
                   requests.bucket(spec.output().bucket(), "outputS3Configuration.s3Bucket");
                   Table table = target(request);
-                  beforeStart.run();
                   return requests.add(ticket, table, echo, spec, List.of());
                 })));
   }

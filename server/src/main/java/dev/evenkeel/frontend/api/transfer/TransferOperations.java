@@ -14,13 +14,11 @@ public final class TransferOperations {
   private TransferOperations() {}
 
   /// @param errors null if the region has no archive
-  /// @param beforeBulkPut called before a bulk put is stored
   public static List<Operation> of(
       TableService service,
       PolicyRules policies,
       TransferRequests requests,
-      @Nullable ImportErrors errors,
-      Runnable beforeBulkPut) {
+      @Nullable ImportErrors errors) {
     BulkOperations bulk = new BulkOperations(requests);
     DescribeTransfer imports = new DescribeTransfer(requests.transfers(), "Import");
     return Stream.of(
@@ -31,7 +29,7 @@ public final class TransferOperations {
             imports,
             new ListTransfers(requests.transfers(), service.tables(), false),
             new ListImportErrors(imports, errors),
-            new StartBulkPutItems(service.tables(), requests, beforeBulkPut),
+            new StartBulkPutItems(service.tables(), requests),
             new DescribeBulkOperation(bulk),
             new CancelBulkOperation(bulk),
             new ListBulkOperations(requests.transfers()))

@@ -31,6 +31,7 @@ public final class PeerCodec {
   private static final int CALL_BACK = 0x09;
   private static final int STAMPED = 0x0a;
   private static final int IDENTIFY = 0x0b;
+  private static final int REJOIN = 0x0c;
   private static final int DONE = 0x40;
   private static final int FAILURE = 0x41;
   private static final int PAIRED = 0x42;
@@ -129,6 +130,7 @@ public final class PeerCodec {
       case PeerMessage.Unidentified _ -> out.int8(UNIDENTIFIED);
       case PeerMessage.Identify(var runs) -> out.int8(IDENTIFY).list(runs, out::int64);
       case PeerMessage.Identified(var runs) -> out.int8(IDENTIFIED).list(runs, out::int64);
+      case PeerMessage.Rejoin(var link) -> start(REJOIN, link, out);
       case PeerMessage.CallBack _ -> out.int8(CALL_BACK);
       case PeerMessage.Done _ -> out.int8(DONE);
       case PeerMessage.Failure(var error) -> ErrorCodec.write(error, out.int8(FAILURE));
@@ -177,6 +179,7 @@ public final class PeerCodec {
           case UNIDENTIFIED -> new PeerMessage.Unidentified();
           case IDENTIFY -> new PeerMessage.Identify(in.list(RegionHistory.RUNS_MAX, in::int64));
           case IDENTIFIED -> new PeerMessage.Identified(in.list(RegionHistory.RUNS_MAX, in::int64));
+          case REJOIN -> new PeerMessage.Rejoin(link(in));
           case CALL_BACK -> new PeerMessage.CallBack();
           case DONE -> new PeerMessage.Done();
           case FAILURE -> new PeerMessage.Failure(ErrorCodec.read(in));

@@ -42,8 +42,8 @@ public sealed interface PeerMessage {
   /// The request was not served, because the sender has not witnessed the receiving process's run.
   record Unidentified() implements PeerMessage {}
 
-  /// Requests the receiver's history. If the sender has witnessed another one, the receiver first
-  /// fences its replicas. The response is [Identified].
+  /// Requests the receiver's history. If the sender has witnessed another one, the receiver stops
+  /// as a copy. The response is [Identified].
   record Identify(List<Long> witnessed) implements PeerMessage {}
 
   /// The runs of a region's history, oldest first.
@@ -83,6 +83,9 @@ public sealed interface PeerMessage {
 
   /// Requests the next generation from the coordinator. The response is [Done].
   record Propose(Link link, GlobalDefinition next) implements PeerMessage {}
+
+  /// Requests a new, empty replica in place of the sender's outdated one. The response is [Done].
+  record Rejoin(Link link) implements PeerMessage {}
 
   /// Writes those items that are newer than the receiver's. The response is [Replicated].
   record Replicate(Link link, List<VersionedItem> items) implements PeerMessage {}

@@ -4,11 +4,13 @@ import dev.evenkeel.cluster.catalogue.CachedRecord;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.ItemFields;
+import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.data.model.AttributeValue;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -80,6 +82,17 @@ public final class PeerStore {
   public PeerStore(SystemTable items, Catalogue catalogue, CatalogueRefresher refresher) {
     this.record = new CachedRecord<>(items, catalogue, KEY, CODEC, State.NONE);
     this.refresher = refresher;
+  }
+
+  /// Reads the paired regions without a cache.
+  public static List<PairedRegion> peersIn(SystemTable items) {
+    return new SystemRecord<>(items, KEY, CODEC).getOrElse(State.NONE).peers;
+  }
+
+  /// Ends all pairings and invitations, if a condition still holds once they have been read.
+  public static void removeAll(SystemTable items, BooleanSupplier condition) {
+    new SystemRecord<>(items, KEY, CODEC)
+        .update(State.NONE, it -> condition.getAsBoolean() ? State.NONE : it);
   }
 
   /// Returns the result of a lookup. It uses the cache, and reads the latest state before it

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of all of a region's partitions of one global table. Times are epoch microseconds.
 ///
-/// @param membership the membership that every partition has installed; but see [#fenced]
+/// @param membership the membership that every partition has installed
 /// @param confirmedMicros every peer has the region's writes up to this time, and the region will
 ///   issue no more versions up to it; negative while a pass is owed
 /// @param lowestFloor the lowest floor of any partition
@@ -30,7 +30,8 @@ public record RegionReport(
   /// The value of `passed` once all passes have ended.
   public static final int COMPLETE = 1_000;
 
-  private static final long FENCED = -2;
+  /// The report of a replica from an earlier epoch. It counts for no membership.
+  public static final RegionReport OUTDATED = new RegionReport(-2, -1, -1, -1, false, 0, List.of());
 
   /// The links of all partitions to one peer.
   ///
@@ -46,14 +47,8 @@ public record RegionReport(
     return membership == current && confirmedMicros >= 0;
   }
 
-  /// Marks the last report of a replica that was put back. It then counts for no membership.
-  public RegionReport fenced() {
-    return new RegionReport(
-        FENCED, confirmedMicros, lowestFloor, highestFloor, false, verification, links);
-  }
-
-  public boolean isFenced() {
-    return membership == FENCED;
+  public boolean isOutdated() {
+    return membership == OUTDATED.membership;
   }
 
   /// Whether a peer's floor rests on a later report of this region than this one.

@@ -36,12 +36,6 @@ final class PageComparison {
   private final List<VersionedItem> newer = new ArrayList<>();
   private final List<Damage> damage = new ArrayList<>();
 
-  /// The indexes of the live items that the peer does not have, although they are below its floor.
-  private final List<Integer> missing = new ArrayList<>();
-
-  /// The live items for which the peer has a tombstone that it no longer sends.
-  private final List<VersionedItem> deletedThere = new ArrayList<>();
-
   private PageComparison(
       Sender sender, VersionScan.Result read, Predicate<VersionPage.Entry> isCompared) {
     this.sender = sender;
@@ -74,10 +68,6 @@ final class PageComparison {
     int compared = 0;
     while (compared < entries.size()) {
       compared = compareFrom(compared);
-    }
-    new StaleItems(sender).discard(missing.stream().map(items::get).toList(), deletedThere);
-    for (int index : missing) {
-      report(Damage.Kind.MISSING, index);
     }
     if (!sender.outbox().send(newer).join()) {
       throw new IOException("the peer has not acknowledged a page");
@@ -125,12 +115,8 @@ final class PageComparison {
       if (!isSettled) {
         newer.add(items.get(index));
       } else if (!own.isDeleted()) {
-        missing.add(index);
+        report(Damage.Kind.MISSING, index);
       }
-    } else if (!own.isDeleted()
-        && theirs.isCollectable(theirFloor)
-        && theirs.version().isAbove(own.version())) {
-      deletedThere.add(items.get(index));
     } else if (own.version().isAbove(theirs.version())) {
       newer.add(items.get(index));
       if (isSettled && !own.version().isExpiry()) {

@@ -7,7 +7,6 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.service.globaltable.peer.Fences;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
 
 /// What all senders of a process share.
@@ -18,8 +17,7 @@ public record SendContext(
     SendOptions options,
     Catalogue catalogue,
     RequestRouter router,
-    PeerClient client,
-    Fences fences) {
+    PeerClient client) {
   static final Backoff BACKOFF = Backoff.ofMillis(20, 2_000);
 
   long now() {

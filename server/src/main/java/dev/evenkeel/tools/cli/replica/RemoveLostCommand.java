@@ -46,7 +46,7 @@ final class RemoveLostCommand extends ReplicaCommand {
       throws ClientException, CommandException, InterruptedException {
     List<ReplicaLines> affected =
         ReplicasCommand.tables(ReplicasCommand.describe(client, table)).stream()
-            .filter(each -> !each.status().equals("REMOVED") && !lostOf(each).isEmpty())
+            .filter(each -> each.isMember() && !lostOf(each).isEmpty())
             .toList();
     if (affected.isEmpty()) {
       throw CommandException.withExitCode(

@@ -41,13 +41,17 @@ record ReplicaLines(
         table.has("findings") ? table.list("findings", Fields::members) : List.of());
   }
 
+  boolean isMember() {
+    return !status.equals("REMOVED") && !status.equals("OUTDATED");
+  }
+
   List<List<String>> rows() {
     return replicas().stream()
         .map(replica ->
             List.of(
                 name(),
                 replica.region,
-                status().equals("REMOVED")
+                !isMember()
                     ? "unknown"
                     : !replica.problem.isEmpty()
                         ? "unreachable"
@@ -83,6 +87,11 @@ record ReplicaLines(
 
   /// Returns why the table's replication does not work, or cannot be checked.
   List<String> obstacles() {
+    if (status().equals("OUTDATED")) {
+      return List.of(
+          name()
+              + ": this replica is outdated, and rejects writes; see 'evenkeel replicas rejoin --help'");
+    }
     if (status().equals("REMOVED")) {
       return List.of(
           name() + ": this replica has been removed from its global table, and rejects writes");

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {"", "The exit status is 1 if a replica is unreachable or differs."})
 public final class ReplicasCommand extends ReplicaCommand {
-  private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(250));
+  static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(250));
 
   @Parameters(
       index = "0",
@@ -53,7 +53,9 @@ public final class ReplicasCommand extends ReplicaCommand {
         .addSubcommand(new Remove(context))
         .addSubcommand(new Verify(context))
         .addSubcommand(new Repair(context))
-        .addSubcommand(new RemoveLostCommand(context));
+        .addSubcommand(new RemoveLostCommand(context))
+        .addSubcommand(new RejoinCommand(context))
+        .addSubcommand(new PromoteCommand(context));
   }
 
   @Override
@@ -231,7 +233,7 @@ public final class ReplicasCommand extends ReplicaCommand {
         throws ClientException, CommandException, InterruptedException {
       if (!update(client, "Delete", peer).isEmpty()) {
         throw CommandException.failure(
-            "the removal was cancelled, because another region was lost or put back; retry");
+            "the removal was cancelled, because another region was lost or has rejoined; retry");
       }
       print(table() + " no longer has a replica in " + peer);
       return ExitCodes.OK;

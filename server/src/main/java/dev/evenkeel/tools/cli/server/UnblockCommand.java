@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `evenkeel unblock`: removes the records that keep a node from starting or from accepting writes.
+/// `evenkeel unblock`: removes the records that keep a node from starting.
 @Command(
     name = "unblock",
     description = "Check and lift what blocks a stopped node.",

@@ -8,7 +8,7 @@ export const REMEDIES = {
   HighLatency: "Look for a slow disk on the Cluster page, and for hot keys on the table's Traffic tab.",
   CanaryFailing: "Run 'evenkeel canary status' to find the process or the zone that fails.",
   CanarySilent: "Check the nodes of the canary's zone, or restart the canary.",
-  RecoveredTwice: "Stop one side and rescue its tables with 'evenkeel dump'. Then run 'evenkeel unblock' on the other.",
+  RecoveredTwice: "Stop one side and rescue its tables with 'evenkeel dump'. Then run 'evenkeel recover' on the other.",
   ScrubFinding: "Read the finding on the Verification page. If it stays open, choose a source with 'evenkeel scrub repair'.",
   ArchiveProblem: 'Free space in the archive or restore access to it. Until then, recovery may be impossible.',
   BackupMissed: "Run 'evenkeel backup schedules', and fix the problem that it shows.",
