@@ -11,7 +11,7 @@
 /// - Requests and responses are `AttributeValue` trees that contain only maps, lists, strings,
 ///   numbers, Booleans and nulls. They represent JSON without losing numeric precision.
 /// - [DynamoClient] is blocking and not thread-safe. It uses `HttpURLConnection`, because a short
-///   command takes more CPU time with `HttpClient`; see `docs/decisions/http-clients.md`.
+///   command takes more CPU time with `HttpClient`; see `docs/decisions/README.md`.
 /// - [Signer] signs requests. The load generator uses it too.
 /// - Transient failures (throttling, lost connections, server errors) are retried until the
 ///   client's retry timeout. Any other failure is a [ClientException] that carries DynamoDB's error
