@@ -44,7 +44,7 @@ public final class TestSettings {
   public static final SettingKey<Integer> ISOLATED_DATABASES =
       TOPIC.add(
           value("isolated-databases", "N", "0", value -> value.integer(256)),
-          "Give each access key and region its own database, up to N of them. Requires --in-memory.");
+          "Give each access key and region its own database, and keep the N most recently used. Requires --in-memory.");
 
   public static final SettingKey<List<String>> REGIONS =
       TOPIC.add(

@@ -238,7 +238,9 @@ final class Node implements LocalRegions.Node {
     if (member != null) {
       port.openStarting(access.starting(accessKeys, watch::waitingFor, diagnostics), telemetry);
     }
-    Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology, neighbours);
+    Iam.Options iam =
+        AccessWiring.options(
+            settings, directory, accessKeys, iamSecrets(accessKeys), topology, neighbours);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened =
         topology.open(hasData ->
@@ -384,6 +386,16 @@ final class Node implements LocalRegions.Node {
         : settings.isRouterOnly()
             ? AccessKeys.inMemory(RealEnvironment.CLOCK)
             : encryption.openAccessKeys();
+  }
+
+  /// A server in memory reads its access keys from disk, but must not write there.
+  private AccessKeys iamSecrets(AccessKeys accessKeys) {
+    if (!settings.inMemory()) {
+      return accessKeys;
+    }
+    return resettable == null
+        ? AccessKeys.inMemory(RealEnvironment.CLOCK)
+        : resettable.iamSecrets(settings.region());
   }
 
   private Database openDatabase(Topology topology, Topology.Opened opened, Database.Options options)

@@ -40,7 +40,11 @@ public final class InitDirectory {
         throw CommandException.failure(String.valueOf(e.getMessage()));
       }
     } else if (!settings.get(TestSettings.INIT).isEmpty()) {
-      loadFiles(settings, database, session == null ? _ -> {} : session::onInitWarning);
+      Project project =
+          loadFiles(settings, database, session == null ? _ -> {} : session::onInitWarning);
+      if (session != null) {
+        session.setRoles(project.roles());
+      }
     }
   }
 
@@ -76,8 +80,8 @@ public final class InitDirectory {
     }
   }
 
-  private static void loadFiles(Settings settings, Dispatcher database, Consumer<String> warnings)
-      throws CommandException {
+  private static Project loadFiles(
+      Settings settings, Dispatcher database, Consumer<String> warnings) throws CommandException {
     Project.Options options =
         new Project.Options(
             settings.region(),
@@ -86,7 +90,7 @@ public final class InitDirectory {
             note -> LOGGER.log(System.Logger.Level.INFO, note),
             warnings.andThen(warning -> LOGGER.log(System.Logger.Level.WARNING, warning)));
     try {
-      InitialTables.load(
+      return InitialTables.load(
           settings.get(TestSettings.INIT),
           options,
           (operation, request) -> call(database, operation, request),

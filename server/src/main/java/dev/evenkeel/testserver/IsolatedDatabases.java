@@ -1,6 +1,7 @@
 package dev.evenkeel.testserver;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.control.testing.TestOperations;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Dispatcher;
@@ -13,9 +14,13 @@ import dev.evenkeel.platform.memory.Heap;
 import dev.evenkeel.platform.memory.HeapShare;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,6 +32,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Gives each access key and region its own database, which opens at its first request.
+///
+/// A suite may use a new key for each test, so a further database replaces the least recently used
+/// one. A test that still needs the released data must not silently get an empty database. The
+/// requests of that key are therefore rejected until it is reset.
 ///
 /// The server's first database still authenticates every request, so a rejected one opens nothing.
 /// It also serves the requests that have no key of their own: unsigned ones, the console's, IAM's,
@@ -40,6 +49,8 @@ final class IsolatedDatabases implements AutoCloseable {
   /// An empty database, with the stacks of its virtual threads.
   private static final long DATABASE_BYTES = 3L << 19;
 
+  private static final int RELEASED_MAX = 10_000;
+
   @FunctionalInterface
   interface Opener {
     ResettableServer open(String region, Consumer<Runnable> stoppable) throws CommandException;
@@ -49,8 +60,13 @@ final class IsolatedDatabases implements AutoCloseable {
   private final ResettableServer first;
   private final int databasesMax;
   private final Opener opener;
-  private final Map<String, CompletableFuture<ResettableServer>> databases = new HashMap<>();
-  private final Map<String, Runnable> stops = new HashMap<>();
+
+  /// The least recently used comes first.
+  private final SequencedMap<String, CompletableFuture<ResettableServer>> databases =
+      new LinkedHashMap<>();
+
+  private final Map<CompletableFuture<ResettableServer>, Runnable> stops = new HashMap<>();
+  private final SequencedSet<String> released = new LinkedHashSet<>();
   private final Heap heap = RealEnvironment.heap();
   private final AtomicInteger count = new AtomicInteger();
   private final HeapShare.Holder memory = heap.tables().track(() -> count.get() * DATABASE_BYTES);
@@ -86,11 +102,12 @@ final class IsolatedDatabases implements AutoCloseable {
     return key == null ? null : key + "/" + region;
   }
 
-  private CompletableFuture<ResettableServer> database(String name) {
+  private CompletableFuture<ResettableServer> database(String name, boolean isReset) {
     lock.lock();
     try {
       @Nullable CompletableFuture<ResettableServer> known = databases.get(name);
       if (known != null) {
+        databases.putLast(name, known);
         return known;
       }
       Matcher parts = NAME.matcher(name);
@@ -99,21 +116,21 @@ final class IsolatedDatabases implements AutoCloseable {
             ApiException.validation(
                 "With --isolated-databases, an access key has at most 128 characters and no slash, and a region has only lowercase letters, digits and dashes"));
       }
-      if (databases.size() >= databasesMax) {
+      if (released.contains(name) && !isReset) {
         return CompletableFuture.failedFuture(
             ApiException.validation(
-                "The server has reached its limit of "
-                    + databasesMax
-                    + " databases; use an earlier access key and region, or raise --isolated-databases"));
+                "The database "
+                    + name
+                    + " was released to make room for a newer one; reset it, or raise --isolated-databases and --memory"));
       }
-      if (heap.tables().reservedBytes() + DATABASE_BYTES > heap.tables().capacity()
-          || heap.freeForItems() < DATABASE_BYTES) {
+      if (!hasRoom() && databases.isEmpty()) {
         return CompletableFuture.failedFuture(
-            ApiException.validation(
-                "The server has no memory for more than "
-                    + databases.size()
-                    + " databases; use an earlier access key and region, or raise --memory"));
+            ApiException.validation("The server has no memory for a database; raise --memory"));
       }
+      if (!hasRoom() || databases.size() >= databasesMax) {
+        releaseOldest();
+      }
+      released.remove(name);
       CompletableFuture<ResettableServer> opened = new CompletableFuture<>();
       databases.put(name, opened);
       onCountChanged();
@@ -123,6 +140,20 @@ final class IsolatedDatabases implements AutoCloseable {
     } finally {
       lock.unlock();
     }
+  }
+
+  private boolean hasRoom() {
+    return heap.tables().reservedBytes() + DATABASE_BYTES <= heap.tables().capacity()
+        && heap.freeForItems() >= DATABASE_BYTES;
+  }
+
+  private void releaseOldest() {
+    Map.Entry<String, CompletableFuture<ResettableServer>> oldest = databases.pollFirstEntry();
+    released.add(oldest.getKey());
+    if (released.size() > RELEASED_MAX) {
+      released.removeFirst();
+    }
+    var _ = oldest.getValue().thenAcceptAsync(ResettableServer::close, Thread::startVirtualThread);
   }
 
   /// All databases, including the first, divide one share of the heap among their request logs.
@@ -153,12 +184,12 @@ final class IsolatedDatabases implements AutoCloseable {
 
   /// Opens a database, and waits until it stops.
   private void run(String name, String region, CompletableFuture<ResettableServer> opened) {
-    try (ResettableServer server = opener.open(region, stop -> onOpening(name, stop))) {
+    try (ResettableServer server = opener.open(region, stop -> onOpening(opened, stop))) {
       opened.complete(server);
       // Another database under this name would hide that the data is gone.
-      onStopped(name, server.await().orElse("the server is shutting down"));
+      onStopped(name, opened, server.await().orElse("the server is shutting down"));
     } catch (CommandException | RuntimeException e) {
-      forget(name);
+      forget(name, opened);
       opened.completeExceptionally(
           ApiException.validation(
               "Cannot open the database of this access key: " + e.getMessage()));
@@ -167,23 +198,25 @@ final class IsolatedDatabases implements AutoCloseable {
     }
   }
 
-  private void onOpening(String name, Runnable stop) {
+  private void onOpening(CompletableFuture<ResettableServer> opened, Runnable stop) {
     lock.lock();
     try {
       if (isClosed) {
         throw new IllegalStateException("the server is shutting down");
       }
-      stops.put(name, stop);
+      stops.put(opened, stop);
     } finally {
       lock.unlock();
     }
   }
 
-  private void onStopped(String name, String reason) {
+  private void onStopped(String name, CompletableFuture<ResettableServer> opened, String reason) {
     lock.lock();
     try {
-      databases.put(
+      stops.remove(opened);
+      databases.replace(
           name,
+          opened,
           CompletableFuture.failedFuture(
               ApiException.internal("The database of this access key has stopped: " + reason)));
     } finally {
@@ -191,11 +224,11 @@ final class IsolatedDatabases implements AutoCloseable {
     }
   }
 
-  private void forget(String name) {
+  private void forget(String name, CompletableFuture<ResettableServer> opened) {
     lock.lock();
     try {
-      databases.remove(name);
-      stops.remove(name);
+      databases.remove(name, opened);
+      stops.remove(opened);
       onCountChanged();
     } finally {
       lock.unlock();
@@ -236,7 +269,7 @@ final class IsolatedDatabases implements AutoCloseable {
     @Override
     public void dispatch(String operation, byte[] body, Caller reply) {
       var _ =
-          database(name)
+          database(name, operation.equals(TestOperations.RESET))
               .whenComplete((server, failure) -> {
                 if (failure instanceof ApiException error) {
                   reply.accept(error(error));

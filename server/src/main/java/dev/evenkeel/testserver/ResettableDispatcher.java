@@ -7,27 +7,38 @@ import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.ForwardingCaller;
 import dev.evenkeel.frontend.api.Response;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The operations of a database that a reset may close. A closed database never responds, so this
 /// keeps track of the requests in progress. Thread-safe.
 final class ResettableDispatcher implements Dispatcher {
   private final Dispatcher operations;
-  private final Reset reset;
+  private final Resets resets;
   private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
   private volatile boolean isRetired;
 
+  /// The operations of the database that has replaced this one.
+  private volatile @Nullable ResettableDispatcher successor;
+
   @FunctionalInterface
-  interface Reset {
-    /// Blocks.
+  interface Resets {
+    /// Waits for any reset, runs a request, and then resets if the request has prepared that.
     ///
-    /// @throws ApiException if the server is not in its initial state afterwards
-    void run();
+    /// @throws ApiException if the server is not in the prepared state afterwards
+    Response runAlone(Supplier<Response> request);
   }
 
-  ResettableDispatcher(Dispatcher operations, Reset reset) {
+  ResettableDispatcher(Dispatcher operations, Resets resets) {
     this.operations = operations;
-    this.reset = reset;
+    this.resets = resets;
+  }
+
+  void setSuccessor(ResettableDispatcher next) {
+    successor = next;
   }
 
   @Override
@@ -42,13 +53,44 @@ final class ResettableDispatcher implements Dispatcher {
 
   @Override
   public void dispatch(String operation, byte[] body, Caller reply) {
-    Pending request = new Pending(reply, TestOperations.RESETS.contains(operation));
+    if (TestOperations.MAY_RESET.contains(operation)) {
+      // The database's own threads end during the reset.
+      Thread.ofPlatform().name("reset").daemon().start(() -> runAlone(operation, body, reply));
+    } else {
+      start(operation, body, new Pending(reply, reply));
+    }
+  }
+
+  private void start(String operation, byte[] body, Pending request) {
     pending.add(request);
     if (isRetired) {
       request.accept(unavailable());
     } else {
       operations.dispatch(operation, body, request);
     }
+  }
+
+  private void runAlone(String operation, byte[] body, Caller reply) {
+    Response response = unavailable();
+    try {
+      response = resets.runAlone(() -> call(operation, body, reply));
+    } catch (ApiException e) {
+      response = error(e);
+    } finally {
+      reply.accept(response);
+    }
+  }
+
+  /// Runs a request on the current database. A test's end or reset can arrive during the reset of a
+  /// sweep that its runner has abandoned, and must not fail. Blocks.
+  private Response call(String operation, byte[] body, Caller reply) {
+    @Nullable ResettableDispatcher next = successor;
+    if (next != null) {
+      return next.call(operation, body, reply);
+    }
+    CompletableFuture<Response> response = new CompletableFuture<>();
+    start(operation, body, new Pending(reply, response::complete));
+    return response.join();
   }
 
   @Override
@@ -82,35 +124,17 @@ final class ResettableDispatcher implements Dispatcher {
 
   private final class Pending implements ForwardingCaller {
     private final Caller caller;
-    private final boolean isReset;
+    private final Consumer<Response> receiver;
 
-    Pending(Caller caller, boolean isReset) {
+    Pending(Caller caller, Consumer<Response> receiver) {
       this.caller = caller;
-      this.isReset = isReset;
+      this.receiver = receiver;
     }
 
     @Override
     public void accept(Response response) {
-      if (!pending.remove(this)) {
-        return;
-      }
-      if (isReset && response.error().isEmpty()) {
-        // The database's own threads end during the reset.
-        Thread.ofPlatform().name("reset").daemon().start(() -> respondAfterReset(response));
-      } else {
-        caller.accept(response);
-      }
-    }
-
-    private void respondAfterReset(Response success) {
-      Response response = unavailable();
-      try {
-        reset.run();
-        response = success;
-      } catch (ApiException e) {
-        response = error(e);
-      } finally {
-        caller.accept(response);
+      if (pending.remove(this)) {
+        receiver.accept(response);
       }
     }
 

@@ -4,9 +4,12 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ServerSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.TestSettings;
+import dev.evenkeel.control.testing.Advisor;
 import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.http.Backend;
 import dev.evenkeel.frontend.http.HttpEndpoint;
 import dev.evenkeel.frontend.http.HttpOptions;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A server that `evenkeel reset` returns to its initial state. A reset replaces the nodes with new
@@ -63,7 +67,12 @@ public final class ResettableServer implements Launcher.Running {
           .items()
           .track(() -> sessions.values().stream().mapToLong(TestSession::savedBytes).sum());
 
+  private final Map<String, AccessKeys> iamSecrets = new ConcurrentHashMap<>();
+
   private final Set<String> initWarnings;
+
+  /// A test may use several databases, so all of them share this.
+  private final Advisor advisor;
 
   /// The endpoint of the process if this is one of its [IsolatedDatabases]; otherwise null.
   private final @Nullable HttpEndpoint borrowed;
@@ -89,6 +98,7 @@ public final class ResettableServer implements Launcher.Running {
     this.opener = opener;
     this.borrowed = first == null ? null : first.region().endpoint;
     this.initWarnings = first == null ? ConcurrentHashMap.newKeySet() : first.initWarnings;
+    this.advisor = first == null ? new Advisor() : first.advisor;
     int databasesMax = settings.get(TestSettings.ISOLATED_DATABASES);
     this.isolated =
         databasesMax == 0 || borrowed != null
@@ -138,10 +148,16 @@ public final class ResettableServer implements Launcher.Running {
         region,
         _ -> {
           TestSession session =
-              new TestSession(RealEnvironment.CLOCK, this::snapshot, initWarnings);
+              new TestSession(RealEnvironment.CLOCK, this::snapshot, initWarnings, advisor);
           session.limitRequestLog(requestLogBytes(Math.max(1, settings.regions().size())));
           return session;
         });
+  }
+
+  /// Returns the secrets from which a server in memory derives IAM's keys. They outlast a reset,
+  /// because the users of a saved state keep their keys.
+  public AccessKeys iamSecrets(String region) {
+    return iamSecrets.computeIfAbsent(region, _ -> AccessKeys.inMemory(RealEnvironment.CLOCK));
   }
 
   /// @param databases how many databases the process has
@@ -161,9 +177,10 @@ public final class ResettableServer implements Launcher.Running {
   }
 
   public Guarded guard(Backend backend) {
-    ResettableDispatcher operations = new ResettableDispatcher(backend.dispatcher(), this::reset);
+    ResettableDispatcher operations =
+        new ResettableDispatcher(backend.dispatcher(), this::runAlone);
     ResettableDispatcher identities =
-        new ResettableDispatcher(backend.gate().identities(), this::reset);
+        new ResettableDispatcher(backend.gate().identities(), this::runAlone);
     ResettableState state = new ResettableState(backend.state());
     Backend guarded = backend.with(operations, backend.gate().with(identities), state);
     return new Guarded(
@@ -177,11 +194,16 @@ public final class ResettableServer implements Launcher.Running {
 
   /// Serves a region's new node, on the endpoint of its predecessor if there is one.
   public HttpEndpoint serve(HttpOptions options, Guarded node, Data data) throws IOException {
+    @Nullable Region before = regions.get(options.region());
+    if (before != null
+        && before.node.backend.dispatcher() instanceof ResettableDispatcher old
+        && node.backend.dispatcher() instanceof ResettableDispatcher next) {
+      old.setSuccessor(next);
+    }
     if (borrowed != null) {
       regions.put(options.region(), new Region(borrowed, node, data));
       return borrowed;
     }
-    @Nullable Region before = regions.get(options.region());
     HttpEndpoint endpoint =
         before == null ? HttpEndpoint.open(options, node.backend) : before.endpoint;
     if (before != null) {
@@ -199,18 +221,26 @@ public final class ResettableServer implements Launcher.Running {
     initFailure = failure;
   }
 
-  private void reset() {
+  private Response runAlone(Supplier<Response> request) {
     resetting.lock();
     try {
-      initFailure = null;
-      replaceNodes();
-      if (initFailure != null) {
-        throw ApiException.validation(
-            "The data was deleted, but not all initial tables were loaded: "
-                + initFailure.getMessage());
+      Response response = request.get();
+      if (sessions.values().stream().anyMatch(TestSession::takePreparedReset)) {
+        reset();
       }
+      return response;
     } finally {
       resetting.unlock();
+    }
+  }
+
+  private void reset() {
+    initFailure = null;
+    replaceNodes();
+    if (initFailure != null) {
+      throw ApiException.validation(
+          "The data was deleted, but not all initial tables were loaded: "
+              + initFailure.getMessage());
     }
   }
 

@@ -68,6 +68,7 @@ final class Blueprint {
     allowOnly("data.codec", "platform.memory", "data.model");
     allowOnly("data.text", "data.model", "platform.text");
     allow("data.admin", "data.text");
+    allow("data.advice", "data.text");
     allowOnly("data.stream", "data.model");
     allowOnly("data.expression", "data.codec", "data.model", "platform.memory");
     allowOnly("data.monitoring", "data.codec", "data.model", "platform.telemetry");
@@ -179,7 +180,13 @@ final class Blueprint {
         "service.stream");
     allow("control.recovery", "control.autoadmin.table", "service.archive");
     allow("control.startup", "control.recovery");
-    allow("control.testing", "frontend.api.item", "frontend.api.admin", "service.stream");
+    allow(
+        "control.testing",
+        "frontend.api.item",
+        "frontend.api.admin",
+        "service.stream",
+        "service.expiry",
+        "data.advice");
     allow("control.imitation", "frontend.api.table", "service.index");
     allow("control.availability", "frontend.api");
     allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
@@ -224,7 +231,7 @@ final class Blueprint {
     allow("tools.cli.replica", "tools.cli.shell");
     allow("tools.cli.support", "tools.cli.shell");
     allow("tools.cli.item", "tools.cli.shell", "tools.stream");
-    allow("tools.cli.admin", "tools.cli.shell", "tools.canary", "tools.push");
+    allow("tools.cli.admin", "tools.cli.shell", "tools.canary", "tools.push", "data.advice");
     allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
     allow("tools.cli.init", "tools.cli.server");
     allow(

@@ -229,8 +229,11 @@ class LikeAwsTest {
     long now = Instant.now().getEpochSecond();
     call("PutItem", "expiring", item.formatted("recent", now - 60)).ok();
     call("PutItem", "expiring", item.formatted("overdue", now - 3_600)).ok();
-    Await.until("the deletion", () -> !call("Scan", "expiring", "").body().contains("overdue"));
-    assertThat(call("Scan", "expiring", "").all("S")).containsExactly("recent");
+    // A change of a table takes two seconds, in which the sweeper runs several times.
+    call("UpdateTable", "expiring", "'TableClass':'STANDARD_INFREQUENT_ACCESS'").ok();
+    client.awaitActive("expiring");
+    assertThat(call("Scan", "expiring", "").all("S"))
+        .containsExactlyInAnyOrder("recent", "overdue");
   }
 
   @Test

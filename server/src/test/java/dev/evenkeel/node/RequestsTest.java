@@ -128,13 +128,15 @@ class RequestsTest extends TestServerFixture {
 
   @Test
   void faultThatNeverStruckGetsOneWarning() throws SyntaxException {
-    run("fault error --table thinks");
+    assertThat(node.run(client, "fault", "error", "--table", "thinks").text())
+        .contains("Table 'thinks' not found");
+    run("fault error --table things --operation Scan");
     run("fault error --table things --count 1");
     assertThat(recorded("PutItem", put("1")).faults()).containsExactly("error");
     assertThat(run("fault --ended").lines().toList().getLast()).contains("things").endsWith(" 1");
     assertThat(run("reset"))
         .containsOnlyOnce("warning: the fault")
-        .contains("error on table thinks never struck");
+        .contains("error for Scan on table things never struck");
     assertThat(run("reset")).doesNotContain("warning");
   }
 

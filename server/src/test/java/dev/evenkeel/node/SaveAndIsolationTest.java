@@ -157,8 +157,10 @@ class SaveAndIsolationTest {
                   .statusCode())
           .isEqualTo(200);
       assertThat(keys(two)).containsExactly("initial");
-      assertThat(one.as("three", "secret").call("ListTables", "{}").body())
-          .contains("limit of 3 databases");
+      assertThat(keys(one.as("three", "secret"))).containsExactly("initial");
+      assertThat(abroad.call("ListTables", "{}").body()).contains("one/eu-west-1 was released");
+      abroad.call("EvenkeelAdmin_1.Reset", "{}").ok();
+      assertThat(keys(abroad)).containsExactly("initial");
     } finally {
       server.close();
     }

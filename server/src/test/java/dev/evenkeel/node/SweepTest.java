@@ -9,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,15 +103,19 @@ class SweepTest extends TestServerFixture {
   @Test
   void findsQueryThatReadsOnlyItsFirstPage() {
     List.of("1", "2").forEach(each -> call("PutItem", put(each)));
+    String consistent = ",'ConsistentRead':true";
     assertFinds(
         "Query:things:1:short-page",
         "LastEvaluatedKey",
-        () -> assertThat(sortKeys(call("Query", query("p", "a", "")))).hasSize(2),
+        () -> assertThat(sortKeys(call("Query", query("p", "a", consistent)))).hasSize(2),
         () -> {
-          AccessClient.Result page = call("Query", query("p", "a", ""));
+          AccessClient.Result page = call("Query", query("p", "a", consistent));
           List<String> found = new ArrayList<>(sortKeys(page));
           while (members(page).get("LastEvaluatedKey") instanceof AttributeValue.M last) {
-            page = call("Query", query("p", "a", ",'ExclusiveStartKey':" + JsonText.text(last)));
+            page =
+                call(
+                    "Query",
+                    query("p", "a", consistent + ",'ExclusiveStartKey':" + JsonText.text(last)));
             found.addAll(sortKeys(page));
           }
           assertThat(found).hasSize(2);
@@ -149,7 +156,93 @@ class SweepTest extends TestServerFixture {
   void reportNamesWhatTheLimitLeftOut() {
     Runnable action = () -> List.of("1", "2").forEach(each -> call("PutItem", put(each)));
     assertThat(sweep("{'MaxRuns':3,'Skip':['throttle']}", action, () -> {}))
-        .contains("passed: 3 runs", "left out 1: PutItem:things:2:error");
+        .contains("failed: it is incomplete after 3 runs", "left out 1: PutItem:things:2:error");
+  }
+
+  private static String transaction(String sort) {
+    return "{'TransactItems':[{'Put':" + put(sort) + "}]}";
+  }
+
+  @Test
+  void conflictStrikesOnlyTheItemsOfWriteTransactions() {
+    call("TransactWriteItems", transaction("earlier"));
+    Runnable action =
+        () -> {
+          call(
+              "TransactGetItems",
+              "{'TransactItems':[{'Get':{'TableName':'things','Key':" + key("read") + "}}]}");
+          client.call("TransactWriteItems", transaction(UUID.randomUUID().toString())).ok();
+          List.of("read", "other", "earlier")
+              .forEach(each -> client.call("PutItem", put(each)).ok());
+        };
+    assertThat(sweep("{'Skip':['error','error-after-write','throttle']}", action, () -> {}))
+        .contains("failed in 1 of 1 run", "PutItem:things:3:conflict");
+  }
+
+  @Test
+  void stateThatOutlivesARunIsNotBlamedOnAFault() {
+    AtomicInteger calls = new AtomicInteger();
+    assertThat(
+            sweep(
+                "{}",
+                () -> call("PutItem", put("1")),
+                () -> assertThat(calls.incrementAndGet()).isOne()))
+        .contains("fails when it is repeated without any fault", "option 'before'")
+        .doesNotContain("retry");
+  }
+
+  @Test
+  void oneRunCanBeAcceptedAndSavedItemsAreNeverStale() {
+    List.of("1", "2").forEach(each -> call("PutItem", put(each)));
+    Runnable action = () -> assertThat(sortKeys(call("Query", query("p", "a", "")))).hasSize(2);
+    String accepted = "{'Accept':['Query:things:1:short-page']}";
+    assertThat(sweep(accepted, action, () -> {}))
+        .contains("failed in 1 of", "Query:things:1:earlier-stale-read");
+    run("save");
+    assertThat(sweep(accepted, action, () -> {})).contains("passed: 2 runs", "Accepted: 1 run");
+    client.call("DeleteTable", "{'TableName':'things'}").ok();
+    run("save");
+  }
+
+  @Test
+  void runThatChangesMoreThanItemsKeepsTheStreamAndTheUsers() {
+    String stream = "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}";
+    String arn =
+        call("UpdateTable", "{'TableName':'things'," + stream + "}").get("LatestStreamArn");
+    client.awaitActive("things");
+    AccessClient user = client.newUser("consumer", AccessClient.allow("dynamodb:*", "*"));
+    Runnable action =
+        () -> {
+          user.call("DynamoDBStreams_20120810.DescribeStream", "{'StreamArn':'" + arn + "'}").ok();
+          user.createTable("created", "").ok();
+          call("PutItem", put("1"));
+        };
+    assertThat(sweep("{'Skip':['error','throttle']}", action, () -> {}))
+        .startsWith("Fault sweep passed");
+  }
+
+  @Test
+  void reportSeparatesTheCheckAndShowsTheValuesOfALongRequest() {
+    String large =
+        "{'TableName':'things','Item':"
+            + item("1").replace("}}", "},'text':{'S':'" + "x".repeat(3_000) + "'}}")
+            + ",'ConditionExpression':'v <> :v','ExpressionAttributeValues':{':v':{'S':'needle'}}}";
+    assertThat(sweep("{}", () -> call("PutItem", large), () -> assertThat(stored()).isEmpty()))
+        .containsSubsequence(
+            "Requests of the action", "PutItem", "needle", "Requests of the check", "Scan");
+  }
+
+  @Test
+  void endOfATestEndsItsSweepAndRestoresTheState() {
+    String id = "{'SweepId':" + Responses.number(admin("StartSweep", "{}").get("id")) + "}";
+    client.createTable("created", "").ok();
+    CompletableFuture<?> resetting =
+        CompletableFuture.runAsync(() -> client.call("EvenkeelAdmin_1.ContinueSweep", id));
+    assertThat(admin("ReportOutcome", "{}").toString()).contains("longer timeout");
+    resetting.join();
+    assertThat(client.call("EvenkeelAdmin_1.ContinueSweep", id).body())
+        .contains("the end of its test");
+    assertThat(client.call("ListTables", "{}").body()).contains("things").doesNotContain("created");
   }
 
   @Test
@@ -161,7 +254,7 @@ class SweepTest extends TestServerFixture {
                 "{'Only':'PutItem:things:1:error'}",
                 action,
                 () -> assertThat(stored()).hasSize(30)))
-        .contains("FAULT error", "\"n0\"", "(11 more not shown)", "\"n29\"");
+        .contains("FAULT error", "\"n0\"", "(9 more not shown)", "\"n29\"");
   }
 
   @Test

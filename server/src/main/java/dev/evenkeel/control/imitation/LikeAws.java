@@ -13,8 +13,9 @@ import java.time.Duration;
 /// Imitates AWS's timing and quotas. Until [#start], nothing takes longer and no change is counted.
 public final class LikeAws implements IndexDelays {
   /// A test that writes a few large items to one key passes on AWS, although it briefly exceeds the
-  /// throughput of a partition.
-  public static final int PARTITION_BURST_SECONDS = 10;
+  /// throughput of a partition. Two seconds admit five items of the largest size. More would hide a
+  /// hot key from a short test, especially as each split brings a new allowance.
+  public static final int PARTITION_BURST_SECONDS = 2;
 
   private static final Duration INDEX_LAG = Duration.ofMillis(500);
 

@@ -52,6 +52,11 @@ final class Fault {
     this.copy = copy;
   }
 
+  /// Returns a fault that fails some requests for good.
+  static Fault crash(int count) {
+    return new Fault(0, new Request(FaultKind.CRASH, null, null, count, 1, null, false), 0, null);
+  }
+
   Request request() {
     return request;
   }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The faults that tests have requested from this process. Thread-safe and non-blocking.
-public final class Faults {
+final class Faults {
   private static final int FAULTS_MAX = 100;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -96,7 +96,7 @@ public final class Faults {
   }
 
   /// Whether a table must stay CREATING for now.
-  public boolean holdsCreation(Table table) {
+  boolean holdsCreation(Table table) {
     if (table.status() != Table.Status.CREATING) {
       return false;
     }
@@ -106,8 +106,13 @@ public final class Faults {
   }
 
   /// Whether a table's expired items must stay for now.
-  public boolean holdsExpiry(Table table) {
+  boolean holdsExpiry(Table table) {
     return !of(FaultKind.NO_EXPIRY, table).isEmpty();
+  }
+
+  /// Whether a trigger must deliver a batch again.
+  boolean redelivers() {
+    return active().stream().anyMatch(it -> it.kind() == FaultKind.REDELIVERY && it.strikes());
   }
 
   private List<Fault> of(FaultKind kind, Table table) {

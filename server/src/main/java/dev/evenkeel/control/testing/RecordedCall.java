@@ -5,8 +5,11 @@ import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.ForwardingCaller;
+import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.policy.Access;
+import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +18,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -28,22 +30,25 @@ import org.jspecify.annotations.Nullable;
 final class RecordedCall implements ForwardingCaller {
   private static final int PARAMETER_BYTES_MAX = 2_000;
   private static final int MESSAGE_CHARS_MAX = 500;
-  private static final int SHOWN_CHARS_MAX = 300;
 
   /// An estimate for this object and its collections.
   private static final int OVERHEAD_BYTES = 500;
 
-  private static final Pattern TABLE_IN_ARN = Pattern.compile(":table/([^/]+)(?:/index/([^/]+))?");
+  private static final String TABLE = ":table/";
+  private static final String INDEX = "/index/";
   private static final Pattern TABLE_IN_JSON =
       Pattern.compile("\"TableName\"\\s*:\\s*\"([\\w.-]{1,255})\"");
 
   private final String operation;
   private final byte[] parameters;
   private final boolean isCut;
-  private final long timeMillis;
-  private final Consumer<RecordedCall> onResponse;
 
-  /// The faults that could have had an effect on this request.
+  /// The [RequestText] of a request whose expressions may be missing from `parameters`, or null.
+  private final @Nullable String shortened;
+
+  private final Arrival arrival;
+
+  /// The faults that could have had an effect on this request. Collected only in a sweep.
   private final Set<FaultKind> exposures = new CopyOnWriteArraySet<>();
 
   private final Set<FaultKind> strikes = new CopyOnWriteArraySet<>();
@@ -54,6 +59,20 @@ final class RecordedCall implements ForwardingCaller {
   /// Null if the request is too malformed to name its tables.
   private volatile @Nullable List<String> tables;
 
+  /// Null for a malformed request, and after the response.
+  private volatile @Nullable CallEffects effects;
+
+  /// Null outside a sweep, and after the response.
+  private volatile @Nullable UndoLog undoLog;
+
+  /// Set at the response, and only in a sweep.
+  private volatile Footprint footprint = Footprint.NONE;
+
+  private volatile boolean hasWritten;
+
+  /// Receives the step that sends the response.
+  private volatile Consumer<Runnable> delivery = Runnable::run;
+
   private volatile @Nullable String index;
   private volatile boolean isSelect;
   private volatile ResponseSummary response = ResponseSummary.NONE;
@@ -61,34 +80,133 @@ final class RecordedCall implements ForwardingCaller {
   private final AtomicLong readHalves = new AtomicLong();
   private final AtomicLong writeHalves = new AtomicLong();
 
+  /// The circumstances in which a request has arrived.
+  ///
+  /// @param step the step of a sweep, or null
+  /// @param role replaces the caller's permissions, or null
   /// @param onResponse runs before the client receives the response
-  RecordedCall(
-      String operation,
-      byte[] body,
+  record Arrival(
       long timeMillis,
-      Caller caller,
-      Consumer<RecordedCall> onResponse) {
+      @Nullable Step step,
+      FunctionRoles.@Nullable Session role,
+      BiConsumer<RecordedCall, @Nullable CallEffects> onResponse) {}
+
+  RecordedCall(
+      String operation, byte[] body, Caller caller, Arrival arrival, @Nullable UndoLog undoLog) {
+    this.undoLog = undoLog;
+    if (undoLog != null) {
+      undoLog.onRequest();
+    }
     this.operation = operation;
     this.parameters = Arrays.copyOf(body, Math.min(body.length, PARAMETER_BYTES_MAX));
     this.isCut = body.length > PARAMETER_BYTES_MAX;
-    this.timeMillis = timeMillis;
+    this.shortened =
+        isCut && new String(body, StandardCharsets.ISO_8859_1).contains("Expression")
+            ? RequestText.of(new String(body, StandardCharsets.UTF_8))
+            : null;
     this.caller = caller;
-    this.onResponse = onResponse;
+    this.arrival = arrival;
   }
 
-  void setAccesses(List<Access> accesses) {
-    Set<String> names = new TreeSet<>();
+  void onParsed(Members request, List<Access> accesses) {
+    List<String> names = new ArrayList<>(1);
+    boolean selects = true;
     for (Access access : accesses) {
-      Matcher found = TABLE_IN_ARN.matcher(access.resource());
-      if (found.find() && !found.group(1).equals("*")) {
-        names.add(found.group(1));
-        if (found.group(2) != null) {
-          index = found.group(2);
+      selects &= access.action().equals("dynamodb:PartiQLSelect");
+      String arn = access.resource();
+      int start = arn.indexOf(TABLE);
+      if (start >= 0) {
+        int end = arn.indexOf('/', start + TABLE.length());
+        String name = arn.substring(start + TABLE.length(), end < 0 ? arn.length() : end);
+        if (!name.isEmpty() && !name.equals("*") && !names.contains(name)) {
+          names.add(name);
+        }
+        if (end >= 0 && arn.startsWith(INDEX, end)) {
+          index = arn.substring(end + INDEX.length());
         }
       }
     }
-    isSelect = accesses.stream().allMatch(each -> each.action().equals("dynamodb:PartiQLSelect"));
+    names.sort(null);
+    isSelect = selects;
     tables = List.copyOf(names);
+    effects = new CallEffects(request, accesses);
+  }
+
+  /// Call only for a valid request, and before its response.
+  CallEffects effects() {
+    return Objects.requireNonNull(effects);
+  }
+
+  @Nullable UndoLog undoLog() {
+    return undoLog;
+  }
+
+  Footprint footprint() {
+    return footprint;
+  }
+
+  /// Whether the request has changed an item, even if the client received an error.
+  boolean hasWritten() {
+    return hasWritten;
+  }
+
+  boolean isWriteTransaction() {
+    return operation.equals("TransactWriteItems")
+        || (operation.equals("ExecuteTransaction") && !isSelect);
+  }
+
+  @Nullable Step step() {
+    return arrival.step;
+  }
+
+  /// Returns the function under whose role the request runs, or an empty string.
+  String function() {
+    return arrival.role == null ? "" : arrival.role.function();
+  }
+
+  @Override
+  public Origin origin() {
+    return arrival.role == null ? caller.origin() : caller.origin().as(arrival.role.principal());
+  }
+
+  /// Call only before the client has received the response.
+  Principal principal() {
+    return origin().principal();
+  }
+
+  /// Passes the sending of the response to `holder`, which decides when to run it.
+  void holdResponse(Consumer<Runnable> holder) {
+    delivery = holder;
+  }
+
+  ResponseSummary response() {
+    return response;
+  }
+
+  @Nullable String index() {
+    return index;
+  }
+
+  boolean isStruck() {
+    return !strikes.isEmpty();
+  }
+
+  long readHalves() {
+    return readHalves.get();
+  }
+
+  long writeHalves() {
+    return writeHalves.get();
+  }
+
+  String text() {
+    return describe(0).text();
+  }
+
+  String parameterText() {
+    return shortened != null
+        ? shortened
+        : RequestText.of(new String(parameters, StandardCharsets.UTF_8));
   }
 
   String operation() {
@@ -118,7 +236,9 @@ final class RecordedCall implements ForwardingCaller {
   }
 
   void onExposed(FaultKind kind) {
-    exposures.add(kind);
+    if (arrival.step != null) {
+      exposures.add(kind);
+    }
   }
 
   boolean wasExposed(FaultKind kind) {
@@ -146,6 +266,8 @@ final class RecordedCall implements ForwardingCaller {
   long bytes() {
     return OVERHEAD_BYTES
         + parameters.length
+        + 2L * Objects.toString(shortened, "").length()
+        + (arrival.step == null ? 0 : footprint.all().mapToLong(KeyScope::bytes).sum())
         + 2L * Objects.toString(index, "").length()
         + 2L * Objects.toString(response.message(), "").length()
         + tables().stream().mapToLong(each -> 2L * each.length() + 50).sum();
@@ -167,7 +289,7 @@ final class RecordedCall implements ForwardingCaller {
     @Nullable String message = response.message();
     return new RequestList.Request(
         number,
-        timeMillis,
+        arrival.timeMillis,
         operation,
         names,
         indexName == null ? null : PlainText.line(indexName),
@@ -176,8 +298,8 @@ final class RecordedCall implements ForwardingCaller {
         message == null ? null : PlainText.line(message),
         itemsRead.get(),
         response.items(),
-        units(readHalves),
-        units(writeHalves),
+        units(readHalves.get()),
+        units(writeHalves.get()),
         strikes.stream().map(FaultKind::label).toList(),
         PlainText.line(
             String.join(" ", operation, String.join(",", names)).strip()
@@ -185,7 +307,7 @@ final class RecordedCall implements ForwardingCaller {
                 + ": "
                 + outcome()
                 + "  "
-                + PlainText.cut(json, SHOWN_CHARS_MAX)));
+                + parameterText()));
   }
 
   private String outcome() {
@@ -202,28 +324,41 @@ final class RecordedCall implements ForwardingCaller {
               + " read, "
               + response.items()
               + " returned, "
-              + units(readHalves)
+              + units(readHalves.get())
               + " RCU");
     }
     if (writeHalves.get() > 0) {
-      parts.add(units(writeHalves) + " WCU");
+      parts.add(units(writeHalves.get()) + " WCU");
     }
     return String.join(", ", parts);
   }
 
-  private static BigDecimal units(AtomicLong halves) {
-    return BigDecimal.valueOf(halves.get()).divide(BigDecimal.TWO);
+  static BigDecimal units(long halves) {
+    return BigDecimal.valueOf(halves).divide(BigDecimal.TWO);
   }
 
   @Override
   public void accept(Response sent) {
     Caller client = caller;
-    caller = _ -> {};
+    Consumer<Runnable> sender = delivery;
+    @Nullable CallEffects done = effects;
     try {
       response = ResponseSummary.of(sent, MESSAGE_CHARS_MAX);
-      onResponse.accept(this);
+      if (done != null && arrival.step != null) {
+        footprint = done.footprint();
+        hasWritten = !done.changes().isEmpty();
+      }
+      arrival.onResponse.accept(this, done);
     } finally {
-      client.accept(sent);
+      caller = _ -> {};
+      delivery = Runnable::run;
+      effects = null;
+      @Nullable UndoLog undo = undoLog;
+      undoLog = null;
+      if (undo != null) {
+        undo.onResponse();
+      }
+      sender.accept(() -> client.accept(sent));
     }
   }
 

@@ -19,6 +19,9 @@ public record RecordingDispatcher(Dispatcher operations, Set<String> recorded, T
   @Override
   public void dispatch(String operation, byte[] body, Caller reply) {
     boolean isRecorded = recorded.contains(operation) && reply.origin().address() != null;
+    if (reply.origin().address() != null) {
+      session.onOperation(operation);
+    }
     operations.dispatch(
         operation, body, isRecorded ? session.record(operation, body, reply) : reply);
   }

@@ -1,8 +1,12 @@
 package dev.evenkeel.control.testing;
 
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.frontend.api.item.Interference;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// point where it can have an effect. Thread-safe.
 final class RequestFaults implements Interference {
   private final RecordedCall call;
+  private final CallEffects effects;
+  private final ControlledDatabase database;
   private final List<Fault> faults;
   private final Map<Fault, Boolean> decisions = new ConcurrentHashMap<>();
 
@@ -23,8 +29,10 @@ final class RequestFaults implements Interference {
   private final AtomicInteger allBatchItems = new AtomicInteger();
 
   /// @param faults those that match the operation
-  RequestFaults(RecordedCall call, List<Fault> faults) {
+  RequestFaults(RecordedCall call, List<Fault> faults, ControlledDatabase database) {
     this.call = call;
+    this.effects = call.effects();
+    this.database = database;
     this.faults = faults;
   }
 
@@ -54,17 +62,56 @@ final class RequestFaults implements Interference {
     return striking(FaultKind.THROTTLE, name) != null || leavesUnprocessed(name);
   }
 
-  /// Leaves every second item. As in AWS, a batch that succeeds has processed at least one.
+  /// Leaves every second item or statement. As in AWS, a batch that succeeds has processed at least
+  /// one.
   private boolean leavesUnprocessed(List<String> table) {
-    if (!FaultyOperation.BATCHES.contains(call.operation())) {
+    boolean hasStatements = call.operation().equals("BatchExecuteStatement");
+    if (!hasStatements && !FaultyOperation.BATCHES.contains(call.operation())) {
       return false;
     }
+    FaultKind kind = hasStatements ? FaultKind.FAILED_STATEMENT : FaultKind.UNPROCESSED;
     if (allBatchItems.incrementAndGet() == 2) {
-      call.onExposed(FaultKind.UNPROCESSED);
+      call.onExposed(kind);
     }
-    return faults.stream().anyMatch(fault -> matches(fault, FaultKind.UNPROCESSED, table))
+    return faults.stream().anyMatch(fault -> matches(fault, kind, table))
         && batchItems.incrementAndGet() % 2 == 0
-        && striking(FaultKind.UNPROCESSED, table) != null;
+        && striking(kind, table) != null;
+  }
+
+  @Override
+  public boolean reorders(String table) {
+    return striking(FaultKind.REORDER, List.of(table)) != null;
+  }
+
+  @Override
+  public void beforeRead(
+      TableSchema table, @Nullable AttributeValue partition, @Nullable AttributeValue sort) {
+    List<AttributeValue> key =
+        partition == null
+            ? List.of()
+            : sort == null ? List.of(partition) : List.of(partition, sort);
+    effects.onRead(new KeyScope(table.name(), key));
+  }
+
+  @Override
+  public void beforeWrite(ItemWrite write) {
+    Lookup before = database.lookup(write);
+    effects.beforeWrite(write, before);
+    @Nullable UndoLog undo = call.undoLog();
+    if (undo != null) {
+      undo.beforeWrite(write, before);
+    }
+  }
+
+  @Override
+  public String token(String given) {
+    @Nullable UndoLog undo = call.undoLog();
+    return undo == null ? given : undo.token(given);
+  }
+
+  @Override
+  public void afterWrite(ItemWrite write) {
+    effects.afterWrite(write);
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The latest requests of clients, numbered from 1. It outlasts a reset, because a terminal that
@@ -19,7 +18,7 @@ final class RequestLog {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Entry> entries = new ArrayDeque<>();
-  private long bytesMax = BYTES_MAX;
+  private volatile long bytesMax = BYTES_MAX;
   private long bytes;
   private long last;
 
@@ -28,28 +27,20 @@ final class RequestLog {
 
   private long beforeTest;
 
-  /// Stands for the current database.
-  private volatile Object database = new Object();
-
-  /// Returns the receiver of a request that starts now. A request that a reset overtakes belongs to
-  /// a database that is gone, and is not recorded.
-  Consumer<RecordedCall> receiver() {
-    Object receiving = database;
-    return call -> add(call, receiving);
-  }
-
-  private void add(RecordedCall call, Object receiving) {
+  void add(RecordedCall call) {
+    long size = call.bytes();
     lock.lock();
     try {
-      if (receiving.equals(database) && !call.isInternal()) {
-        Entry entry = new Entry(++last, call, call.bytes());
-        entries.add(entry);
-        bytes += entry.bytes;
-        trim();
-      }
+      entries.add(new Entry(++last, call, size));
+      bytes += size;
+      trim();
     } finally {
       lock.unlock();
     }
+  }
+
+  long bytesMax() {
+    return bytesMax;
   }
 
   void limit(long limit) {
@@ -71,7 +62,6 @@ final class RequestLog {
   void onReset() {
     lock.lock();
     try {
-      database = new Object();
       beforeReset = last;
       beforeTest = last;
     } finally {

@@ -10,12 +10,15 @@ import tools.jackson.core.JsonToken;
 ///
 /// @param error null on success
 /// @param items the items or stream records in the response
-record ResponseSummary(@Nullable String error, @Nullable String message, long items) {
-  static final ResponseSummary NONE = new ResponseSummary(null, null, 0);
+/// @param hasMore whether the response has a key or a token for a further page
+record ResponseSummary(
+    @Nullable String error, @Nullable String message, long items, boolean hasMore) {
+  static final ResponseSummary NONE = new ResponseSummary(null, null, 0, false);
 
   static ResponseSummary of(Response response, int messageCharsMax) {
     @Nullable String message = null;
     long items = 0;
+    boolean hasMore = false;
     if (response.length() > "{}".length()) {
       try (JsonParser in = JsonParsers.OF_ITEMS.open(response.body())) {
         in.nextToken();
@@ -24,13 +27,14 @@ record ResponseSummary(@Nullable String error, @Nullable String message, long it
           if (name.equalsIgnoreCase("message")) {
             message = PlainText.cut(in.getString(), messageCharsMax);
           } else {
+            hasMore |= name.equals("LastEvaluatedKey") || name.equals("NextToken");
             items += count(name, in);
           }
         }
       }
     }
     return new ResponseSummary(
-        response.error().isEmpty() ? null : response.error(), message, items);
+        response.error().isEmpty() ? null : response.error(), message, items, hasMore);
   }
 
   /// Counts the items in the member at which the parser is, and moves to the member's end.

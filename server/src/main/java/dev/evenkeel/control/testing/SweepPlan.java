@@ -1,77 +1,97 @@
 package dev.evenkeel.control.testing;
 
 import dev.evenkeel.data.model.FaultKind;
+import dev.evenkeel.data.monitoring.DataOperations;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Selects the faults that AWS could return for each request of a test.
 final class SweepPlan {
-  /// The faults of a sweep. Those that the SDKs do not hide come first, in case of a limit.
-  static final List<FaultKind> KINDS =
-      List.of(
-          FaultKind.ERROR_AFTER_WRITE,
-          FaultKind.UNPROCESSED,
-          FaultKind.SHORT_PAGE,
-          FaultKind.INDEX_LAG,
-          FaultKind.STALE_READ,
-          FaultKind.CONFLICT,
-          FaultKind.ERROR,
-          FaultKind.THROTTLE);
+  /// The items that the test has written before the action.
+  private final List<KeyScope> earlier;
 
-  private final Set<String> inTransactions = new HashSet<>();
+  /// The items on which a request can meet a write transaction.
+  private final Set<KeyScope> transacted = new LinkedHashSet<>();
 
-  /// The tables that earlier requests have written.
-  private final Set<String> written = new HashSet<>();
+  /// The items that the action has written so far.
+  private final Set<KeyScope> written = new LinkedHashSet<>();
 
-  private SweepPlan() {}
+  private SweepPlan(List<WriteHistory.Entry> history) {
+    this.earlier = history.stream().map(WriteHistory.Entry::item).toList();
+    history.stream()
+        .filter(WriteHistory.Entry::isTransacted)
+        .forEach(entry -> transacted.add(entry.item()));
+  }
 
   /// Returns the trials, with the first request to each target first. A loop of equal requests then
   /// cannot use up the limit.
   ///
-  /// @param calls the requests of a run without faults, in the order of their arrival
-  static List<Trial> of(List<RecordedCall> calls) {
-    SweepPlan plan = new SweepPlan();
-    calls.stream()
-        .filter(SweepPlan::isTransaction)
-        .forEach(call -> plan.inTransactions.addAll(call.tables()));
+  /// @param run a run without faults
+  /// @param calls the requests of its action, in the order of their arrival
+  /// @param previous the requests of an earlier run without faults
+  static List<Trial> of(FaultRun run, List<RecordedCall> calls, List<RecordedCall> previous) {
+    SweepPlan plan = new SweepPlan(run.start().earlier());
+    // No other transaction can use a key that differs in each run.
+    Set<KeyScope> repeated = new HashSet<>(transactedBy(previous));
+    repeated.addAll(plan.earlier);
+    transactedBy(calls).stream().filter(repeated::contains).forEach(plan.transacted::add);
+
     Map<Trial.Target, Integer> positions = new HashMap<>();
     List<Trial> trials = new ArrayList<>();
     for (RecordedCall call : calls) {
+      // A request that is malformed or denied never reaches the run, and has no position.
+      if (!DataOperations.contains(call.operation()) || !call.wasExposed(FaultKind.ERROR)) {
+        continue;
+      }
       Trial.Target target = Trial.Target.of(call);
       int position = positions.merge(target, 1, Integer::sum);
-      KINDS.stream()
+      Stream.of(TrialKind.values())
           .filter(kind -> plan.isPossible(kind, call))
           .forEach(kind -> trials.add(new Trial(target, position, kind)));
-      if (plan.isPossible(FaultKind.ERROR_AFTER_WRITE, call)) {
-        plan.written.addAll(call.tables());
+      if (call.hasWritten()) {
+        plan.written.addAll(call.footprint().writes());
       }
     }
-    trials.sort(
-        Comparator.comparingInt(Trial::position)
-            .thenComparingInt(trial -> KINDS.indexOf(trial.kind())));
+    run.functions().forEach(function -> trials.add(Trial.redelivery(function)));
+    run.start().expiredTables().stream()
+        .filter(table -> calls.stream().anyMatch(call -> call.tables().contains(table)))
+        .forEach(table -> trials.add(Trial.noExpiry(table)));
+    trials.sort(Comparator.comparingInt(Trial::position).thenComparing(Trial::kind));
     return trials;
   }
 
-  private boolean isPossible(FaultKind kind, RecordedCall call) {
-    return call.wasExposed(kind)
+  private static List<KeyScope> transactedBy(List<RecordedCall> calls) {
+    return calls.stream()
+        .filter(RecordedCall::isWriteTransaction)
+        .flatMap(call -> call.footprint().all())
+        .toList();
+  }
+
+  private boolean isPossible(TrialKind kind, RecordedCall call) {
+    boolean isOfIndex = call.wasExposed(FaultKind.INDEX_LAG);
+    return call.wasExposed(kind.fault())
         && switch (kind) {
-          case ERROR_AFTER_WRITE -> call.hasSucceeded();
-          case INDEX_LAG -> !Collections.disjoint(written, call.tables());
-          case STALE_READ ->
-              !Collections.disjoint(written, call.tables())
-                  && !call.wasExposed(FaultKind.INDEX_LAG);
-          case CONFLICT -> !Collections.disjoint(inTransactions, call.tables());
+          case ERROR_AFTER_WRITE, CRASH_AFTER_WRITE, CRASH_AFTER_WRITE_REPEAT ->
+              call.hasSucceeded();
+          case REORDER -> call.response().items() > 1;
+          case INDEX_LAG -> touches(call, written);
+          case STALE_READ -> !isOfIndex && touches(call, written);
+          case EARLIER_INDEX_LAG -> touches(call, earlier);
+          case EARLIER_STALE_READ -> !isOfIndex && touches(call, earlier);
+          case CONFLICT -> touches(call, transacted);
           default -> true;
         };
   }
 
-  private static boolean isTransaction(RecordedCall call) {
-    return call.operation().contains("Transact");
+  private static boolean touches(RecordedCall call, Collection<KeyScope> items) {
+    return items.stream().anyMatch(call.footprint()::touches);
   }
 }

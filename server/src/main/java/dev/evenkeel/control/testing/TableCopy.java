@@ -1,13 +1,20 @@
 package dev.evenkeel.control.testing;
 
+import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageRead;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.GlobalIndexEntry;
+import dev.evenkeel.data.codec.LocalIndexItems;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -21,6 +28,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +85,47 @@ final class TableCopy implements Interference.PastState {
           batch.put(cursor.key(), value);
         }
         store.write(batch);
+      }
+    }
+  }
+
+  /// Gives an item, and its entries in all indexes, the state before a change.
+  void undo(Table table, CallEffects.Change change) {
+    ItemWrite write = change.write();
+    @Nullable BinaryItem current =
+        item(StoredKeys.item(table.id(), write.partition(), write.sort()));
+    try (Batch batch = store.batch()) {
+      entries(table, write, current, (key, _) -> batch.delete(key));
+      entries(table, write, change.oldItem(), (key, entry) -> batch.put(key, entry.bytes()));
+      store.write(batch);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// Passes on the stored keys and values of an item.
+  private static void entries(
+      Table table,
+      ItemWrite key,
+      @Nullable BinaryItem item,
+      BiConsumer<byte[], BinaryItem> entries) {
+    if (item == null) {
+      return;
+    }
+    entries.accept(StoredKeys.item(table.id(), key.partition(), key.sort()), item);
+    for (LocalIndex index : table.schema().localIndexes()) {
+      @Nullable AttributeValue sort = item.get(Objects.requireNonNull(index.keys().sort()).name());
+      if (sort != null) {
+        entries.accept(
+            StoredKeys.localIndexEntry(
+                table.id(), key.partition(), index.number(), sort, key.sort()),
+            LocalIndexItems.projected(table.schema(), index, item));
+      }
+    }
+    for (TableIndex index : table.derivedState().globalIndexes()) {
+      @Nullable GlobalIndexEntry entry = GlobalIndexEntry.of(index.definition(), item);
+      if (entry != null) {
+        entries.accept(entry.key().array(), entry.item());
       }
     }
   }

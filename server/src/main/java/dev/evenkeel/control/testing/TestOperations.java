@@ -19,16 +19,22 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The admin operations for faults, shards, `save` and the reset.
+/// The admin operations for faults, shards, roles, `save` and the reset.
 ///
 /// @param session null if the server has no test controls, so that every request is rejected
 /// @param operations the names of the operations that can have faults
 public record TestOperations(
-    @Nullable TestSession session, Set<String> operations, TableCopies copies, ShardCloser shards) {
-  /// These operations only prepare a reset. The process replaces the database before it sends their
-  /// response.
-  public static final Set<String> RESETS =
-      Set.of("Reset", SweepOperations.START, SweepOperations.CONTINUE);
+    @Nullable TestSession session,
+    Set<String> operations,
+    ControlledDatabase database,
+    ShardCloser shards) {
+  public static final String RESET = "Reset";
+
+  /// These operations only prepare a reset. The process runs them one at a time, and replaces the
+  /// database before it sends their response.
+  public static final Set<String> MAY_RESET =
+      Set.of(
+          RESET, SweepOperations.START, SweepOperations.CONTINUE, RequestOperations.REPORT_OUTCOME);
 
   private static final int MILLIS_MAX = 3_600_000;
 
@@ -50,17 +56,23 @@ public record TestOperations(
       CLOSE.required("TableName", Shape.name(3, 255));
   private static final Structure CLOSE_SHARDS = CLOSE.build();
 
+  private static final Structure.Builder ROLE = Structure.of("UseRoleInput");
+  private static final Member<String> FUNCTION = ROLE.optional("Function", Shape.string(1, 255));
+  private static final Structure USE_ROLE = ROLE.build();
+
   /// Returns all operations of the test controls.
-  public List<Operation> all(Tasks tasks) {
-    RequestOperations requests = new RequestOperations(this::enabled, copies.catalogue());
+  public List<Operation> all() {
+    RequestOperations requests = new RequestOperations(this::enabled, database.catalogue());
     List<JsonOperation> all = new ArrayList<>(requests.all());
     all.addAll(new SweepOperations(this::enabled, requests).all());
     all.add(new JsonOperation("AddFault", ADD_FAULT, this::add));
     all.add(withoutInput("ListFaults", test -> list(test.faults())));
     all.add(withoutInput("ClearFaults", TestOperations::clear));
     all.add(new JsonOperation("CloseShards", CLOSE_SHARDS, this::closeShards));
+    all.add(new JsonOperation("UseRole", USE_ROLE, this::useRole));
     all.add(withoutInput("Save", TestOperations::save));
-    all.add(withoutInput("Reset", TestOperations::reset));
+    all.add(withoutInput(RESET, TestOperations::reset));
+    Tasks tasks = database.environment().tasks();
     return all.stream().map(each -> Operation.onVirtualThread(each, tasks)).toList();
   }
 
@@ -87,10 +99,15 @@ public record TestOperations(
     return test.withWarnings(JsonOut.start());
   }
 
+  private JsonOut useRole(Members in) {
+    enabled().useRole(in.get(FUNCTION));
+    return JsonOut.start();
+  }
+
   private JsonOut closeShards(Members in) {
     var _ = enabled();
     return JsonOut.start()
-        .number("closed", shards.close(copies.catalogue().named(in.need(CLOSED_TABLE))));
+        .number("closed", shards.close(database.catalogue().named(in.need(CLOSED_TABLE))));
   }
 
   private JsonOut add(Members in) {
@@ -105,7 +122,8 @@ public record TestOperations(
             in.get(MILLIS),
             in.get(KEEP, false));
     check(request);
-    long id = all.add(request, copies.of(request));
+    checkTable(request);
+    long id = all.add(request, new TableCopies(database).of(request, List.of()));
     return list(all).number("id", id);
   }
 
@@ -135,12 +153,34 @@ public record TestOperations(
     }
   }
 
+  /// A test with a misspelt table would pass without its fault. Only a fault that can wait for a
+  /// new table may name one that does not exist.
+  private void checkTable(Fault.Request request) {
+    @Nullable String table = request.table();
+    if (table == null) {
+      return;
+    }
+    if (request.kind() == FaultKind.REDELIVERY) {
+      throw ApiException.validation("The fault redelivery strikes all triggers, and has no table");
+    }
+    boolean mayBeNew =
+        request.isKept()
+            || request.kind() == FaultKind.SLOW_CREATE
+            || (request.operation() != null && !DataOperations.contains(request.operation()));
+    if (!mayBeNew && database.catalogue().find(table) == null) {
+      throw ApiException.validation(
+          "Table '"
+              + table
+              + "' not found; check its name, or add the fault after you create the table");
+    }
+  }
+
   private static boolean affects(FaultKind kind, String operation) {
     boolean isStatement = operation.endsWith("ExecuteStatement");
     boolean isPage = operation.equals("Query") || operation.equals("Scan");
     return switch (kind) {
-      case ERROR, LATENCY -> true;
-      case ERROR_AFTER_WRITE -> FaultyOperation.mayWrite(operation);
+      case ERROR, LATENCY, CRASH -> true;
+      case ERROR_AFTER_WRITE, CRASH_AFTER_WRITE -> FaultyOperation.mayWrite(operation);
       case THROTTLE -> DataOperations.contains(operation) && !operation.equals("GetRecords");
       case UNPROCESSED -> FaultyOperation.BATCHES.contains(operation);
       case CONFLICT ->
@@ -155,7 +195,10 @@ public record TestOperations(
           isPage || operation.equals("ExecuteStatement") || operation.equals("SearchVectors");
       case SHORT_PAGE -> isPage || operation.equals("ExecuteStatement");
       case SLOW_CREATE -> operation.equals("CreateTable");
-      case NO_EXPIRY -> false;
+      case FAILED_STATEMENT -> operation.equals("BatchExecuteStatement");
+      case REORDER -> operation.equals("BatchGetItem");
+      case EMPTY_PAGE -> operation.equals("GetRecords");
+      case NO_EXPIRY, REDELIVERY -> false;
     };
   }
 

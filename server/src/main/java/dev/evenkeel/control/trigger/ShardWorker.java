@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -54,6 +55,11 @@ final class ShardWorker implements Runnable {
       new AtomicReference<>(ShardState.Outcomes.NONE);
   private final AtomicBoolean isSaving = new AtomicBoolean();
 
+  private final AtomicLong wakes = new AtomicLong();
+
+  /// The value of `wakes` before the latest read that found nothing to deliver.
+  private volatile long idleWakes = -1;
+
   private volatile boolean isStopped;
   private volatile @Nullable ClaimedShard claimed;
   private volatile Round round = new Round(new Position.Finished());
@@ -84,7 +90,13 @@ final class ShardWorker implements Runnable {
 
   /// Reports that the shard may have new records. Does not block.
   void wake() {
+    wakes.incrementAndGet();
     records.raise();
+  }
+
+  /// Whether all records from before the latest [#wake] are delivered.
+  boolean isIdle() {
+    return idleWakes == wakes.get();
   }
 
   /// Lets the calls in progress end, and starts no others. Does not block.
@@ -267,6 +279,7 @@ final class ShardWorker implements Runnable {
     long bytesMax = (long) Invoker.BATCH_BYTES_MAX * options.parallelization();
     long deadline = Long.MAX_VALUE;
     while (!isStopped() && round.count() < countMax && round.bytes() < bytesMax) {
+      long wakesBefore = wakes.get();
       Page page = readPage(reader, countMax - round.count());
       if (page == Page.OUT_OF_MEMORY) {
         return;
@@ -281,6 +294,7 @@ final class ShardWorker implements Runnable {
       }
       if (!hasMore && round.count() == 0) {
         report(ShardState.Outcomes::recovered);
+        idleWakes = wakesBefore;
         records.await();
       } else if (!hasMore) {
         records.await(Duration.ofMillis(deadline - now));

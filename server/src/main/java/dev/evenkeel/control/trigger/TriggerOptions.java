@@ -23,4 +23,8 @@ public record TriggerOptions(
           1,
           ServiceTransport.NONE,
           ServiceTransport.NONE);
+
+  public TriggerOptions with(FunctionTransport other) {
+    return new TriggerOptions(other, timeout, concurrency, fingerprint, kinesis, queues);
+  }
 }

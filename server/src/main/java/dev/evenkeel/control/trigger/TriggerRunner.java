@@ -157,6 +157,19 @@ final class TriggerRunner implements Runnable {
     }
   }
 
+  void wakeWorkers() {
+    workers.values().forEach(ShardWorker::wake);
+  }
+
+  /// Whether each partition has a worker in this process, and all workers are idle.
+  boolean isIdle() {
+    @Nullable TableStream current = context.streams().findRetained(trigger.streamArn());
+    return current == null
+        || current.status() == TableStream.Status.DISABLED
+        || (workers.keySet().containsAll(current.table().schema().partitioning().groups())
+            && workers.values().stream().allMatch(ShardWorker::isIdle));
+  }
+
   void onEnded(ShardWorker worker) {
     workers.values().remove(worker);
     @Nullable ShardState last = worker.state();

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -138,6 +139,20 @@ public final class Triggers implements AutoCloseable {
     delivery.wake();
     upkeep.wake();
     destinations.wake();
+  }
+
+  /// Returns a check of whether the functions have received all writes up to now. It needs a single
+  /// process, and leaves out triggers with a batching window. Blocks.
+  public BooleanSupplier watchDelivery() {
+    List<String> awaited =
+        store.all().stream()
+            .filter(each -> each.isActive() && !each.isDestination())
+            .filter(each -> each.delivery().windowSeconds() == 0)
+            .map(Trigger::uuid)
+            .toList();
+    runners.values().forEach(TriggerRunner::wakeWorkers);
+    return () ->
+        awaited.stream().map(runners::get).allMatch(runner -> runner != null && runner.isIdle());
   }
 
   /// Must be called before a trigger is stored or enabled. Blocks.

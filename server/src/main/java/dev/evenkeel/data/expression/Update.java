@@ -128,6 +128,15 @@ public final class Update {
     return literals;
   }
 
+  /// Returns the top-level attributes that the update replaces by a value from the request.
+  public List<String> overwrittenNames() {
+    return actions.stream()
+        .filter(action -> action instanceof UpdateAction.Set(Path _, Operand.Literal _))
+        .filter(action -> !action.path().isNested())
+        .map(action -> action.path().head())
+        .toList();
+  }
+
   /// Returns the updated top-level attributes in expression order.
   public Set<String> topLevelNames() {
     return Collections.unmodifiableSet(tree.attributes().keySet());

@@ -16,7 +16,13 @@ public enum FaultKind {
   INDEX_LAG,
   SHORT_PAGE,
   SLOW_CREATE,
-  NO_EXPIRY;
+  NO_EXPIRY,
+  FAILED_STATEMENT,
+  REORDER,
+  EMPTY_PAGE,
+  REDELIVERY,
+  CRASH,
+  CRASH_AFTER_WRITE;
 
   /// Returns the name in the API and on the command line.
   public String label() {

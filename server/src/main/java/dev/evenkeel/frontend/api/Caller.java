@@ -13,6 +13,11 @@ public interface Caller extends Consumer<Response> {
     return Origin.LOCAL;
   }
 
+  /// Returns the header with which a test attributes the request to an action of a race, or null.
+  default @Nullable String raceTag() {
+    return null;
+  }
+
   /// Returns the memory budget for the response.
   default ResponseBudget budget() {
     return ResponseBudget.UNBOUNDED;

@@ -14,6 +14,11 @@ public interface ForwardingCaller extends Caller {
   }
 
   @Override
+  default @Nullable String raceTag() {
+    return original().raceTag();
+  }
+
+  @Override
   default ResponseBudget budget() {
     return original().budget();
   }

@@ -33,6 +33,7 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
 
   private static final AsciiString TRACEPARENT = AsciiString.cached("traceparent");
   private static final AsciiString AMAZON_TRACE = AsciiString.cached("x-amzn-trace-id");
+  private static final AsciiString RACE_TAG = AsciiString.cached("x-evenkeel-action");
 
   /// The value of `held` after the memory has been released.
   private static final long RELEASED = -1;
@@ -47,6 +48,7 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   private final boolean bodyless;
   private final @Nullable String acceptEncoding;
   private final @Nullable String traceHeader;
+  private final @Nullable String raceTag;
 
   /// Whether the response carries CORS headers.
   private boolean corsAllowed;
@@ -93,6 +95,7 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
     acceptEncoding = headers.get(HttpHeaderNames.ACCEPT_ENCODING);
     @Nullable String parent = headers.get(TRACEPARENT);
     traceHeader = parent == null ? headers.get(AMAZON_TRACE) : parent;
+    raceTag = headers.get(RACE_TAG);
     corsAllowed = headers.contains(HttpHeaderNames.ORIGIN);
     mediaType = MediaTypes.forResponse(headers.get(HttpHeaderNames.CONTENT_TYPE));
     keepAlive = HttpUtil.isKeepAlive(request);
@@ -136,6 +139,11 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   @Override
   public Origin origin() {
     return origin;
+  }
+
+  @Override
+  public @Nullable String raceTag() {
+    return raceTag;
   }
 
   void setPrincipal(Principal principal) {

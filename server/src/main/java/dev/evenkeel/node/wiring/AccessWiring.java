@@ -15,7 +15,6 @@ import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.runtime.RotatingLog;
 import dev.evenkeel.platform.telemetry.Field;
 import dev.evenkeel.platform.telemetry.RecentLogs;
@@ -44,15 +43,15 @@ public final class AccessWiring {
 
   private AccessWiring() {}
 
+  /// @param secrets stores the cluster secrets; see [Issuer]
   public static Iam.Options options(
       Settings settings,
       Path directory,
       AccessKeys keys,
+      AccessKeys secrets,
       Topology topology,
       @Nullable LocalRegions neighbours)
       throws CommandException {
-    // A server in memory reads its access keys from disk, but must not write there.
-    AccessKeys secrets = settings.inMemory() ? AccessKeys.inMemory(RealEnvironment.CLOCK) : keys;
     return new Iam.Options(
         keys,
         new Issuer(secrets, settings.isRouterOnly() ? null : topology::keysChanged),

@@ -3,6 +3,7 @@ package dev.evenkeel.node.wiring;
 import dev.evenkeel.config.CapacitySettings;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.monitor.Monitoring;
+import dev.evenkeel.control.testing.ControlledDatabase;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.CatalogueGrowth;
@@ -53,7 +54,8 @@ record ApiWiring(Foundation base, Autoadmin autoadmin, Triggers triggers, Iam ia
         base.live.follow(CapacitySettings.PARTITIONS),
         base.testing.quotas(),
         new EncryptionRules(
-            base.options.endpoint().requiresAccessKey(), base.options.encryption()::gaps));
+            base.options.endpoint().requiresAccessKey(), base.options.encryption()::gaps),
+        base.testing.streamStarts());
   }
 
   IndexWait newIndexWait(Propagator propagator) {
@@ -98,7 +100,16 @@ record ApiWiring(Foundation base, Autoadmin autoadmin, Triggers triggers, Iam ia
         base.testing.addTo(
             all,
             faults -> onItems(items.with(faults), transactions),
-            items.indexWait(),
+            new ControlledDatabase(
+                base.environment,
+                base.catalogue,
+                base.nodes,
+                base.router,
+                items.indexWait(),
+                iam.store(),
+                triggers::watchDelivery,
+                base.live.follow(CapacitySettings.TTL_DELAY),
+                base::enforces),
             new ShardCloser(triggers.context().streams(), base.router));
     MonitoringWiring.registerGauges(base.environment, base.options.telemetry());
     MemoryPool memory = base.environment.memory().requests();

@@ -63,9 +63,12 @@ final class RetentionWiring {
                 scheduler,
                 delay,
                 testing::holdsExpiry,
-                isForDevelopment)
+                isForDevelopment,
+                testing.isForTests())
             .task());
-    runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
+    runner.start(
+        new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler, testing.isForTests())
+            .task());
   }
 
   /// Returns the conditions that must all hold before a split parent is dropped.

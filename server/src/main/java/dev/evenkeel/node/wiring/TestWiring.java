@@ -3,9 +3,9 @@ package dev.evenkeel.node.wiring;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.control.imitation.LikeAws;
+import dev.evenkeel.control.testing.ControlledDatabase;
 import dev.evenkeel.control.testing.FaultyOperation;
 import dev.evenkeel.control.testing.RecordingDispatcher;
-import dev.evenkeel.control.testing.TableCopies;
 import dev.evenkeel.control.testing.TestOperations;
 import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.data.model.Table;
@@ -15,10 +15,12 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.item.IndexWait;
 import dev.evenkeel.frontend.api.item.Interference;
 import dev.evenkeel.frontend.api.item.TieOrder;
+import dev.evenkeel.frontend.api.table.StreamStarts;
 import dev.evenkeel.frontend.api.table.TableQuotas;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableWaiter;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.FunctionTransport;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.index.IndexDelays;
 import dev.evenkeel.service.index.IndexReadBarrier;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -38,23 +41,39 @@ final class TestWiring {
   /// How often the start waits for an index to receive the initial items.
   private static final int INDEX_WAITS_MAX = 100;
 
-  private final Environment environment;
   private final Catalogue catalogue;
-  private final LocalNodes nodes;
   private final @Nullable TestSession session;
   private final @Nullable LikeAws aws;
   private final Set<String> recorded = new HashSet<>();
+  private final FunctionTransport functions;
+
+  /// Null until [#addTo] has been called.
+  private @Nullable ControlledDatabase database;
 
   TestWiring(
       Environment environment, Catalogue catalogue, LocalNodes nodes, Database.Options options) {
-    this.environment = environment;
     this.catalogue = catalogue;
-    this.nodes = nodes;
     this.session = options.testSession();
+    this.functions =
+        session == null
+            ? options.triggers().functions()
+            : session.observe(options.triggers().functions());
     this.aws = options.isLikeAws() ? new LikeAws(environment, catalogue, options.region()) : null;
     if (aws != null) {
       nodes.forEach(node -> node.limits().setBurstSeconds(LikeAws.PARTITION_BURST_SECONDS));
     }
+  }
+
+  boolean isForTests() {
+    return session != null || aws != null;
+  }
+
+  FunctionTransport functions() {
+    return functions;
+  }
+
+  StreamStarts streamStarts() {
+    return session == null ? StreamStarts.NOW : session::streamStart;
   }
 
   TieOrder tieOrder() {
@@ -90,11 +109,12 @@ final class TestWiring {
   }
 
   /// Call once the initial tables are loaded. Blocks.
-  void onInitialized(IndexWait indexWait, AdmissionWiring admission) {
+  void onInitialized(AdmissionWiring admission) {
+    ControlledDatabase initialized = Objects.requireNonNull(database);
     if (session != null) {
-      session.onInitialized(new TableCopies(catalogue, nodes, indexWait));
+      session.onInitialized(initialized);
     }
-    startImitation(indexWait, admission);
+    startImitation(initialized.indexWait(), admission);
   }
 
   /// Starts `--like-aws`, if it is set, once the indexes have the initial items. Blocks.
@@ -130,11 +150,11 @@ final class TestWiring {
   }
 
   private boolean holdsCreation(Table table) {
-    return session != null && session.faults().holdsCreation(table);
+    return session != null && session.holdsCreation(table);
   }
 
   boolean holdsExpiry(Table table) {
-    return session != null && session.faults().holdsExpiry(table);
+    return session != null && session.holdsExpiry(table);
   }
 
   /// Returns a waiter that does not wait for a table that is held back.
@@ -155,22 +175,21 @@ final class TestWiring {
   List<Operation> addTo(
       List<Operation> operations,
       Function<Interference, List<Operation>> rebuilt,
-      IndexWait indexWait,
+      ControlledDatabase served,
       ShardCloser shards) {
+    database = served;
     List<Operation> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Operation each : operations) {
       if (session != null && each.service().startsWith("DynamoDB")) {
-        all.add(new FaultyOperation(each, rebuilt, session, environment.tasks()));
+        all.add(new FaultyOperation(each, rebuilt, session, served));
         names.add(each.name());
         recorded.add(each.id());
       } else {
         all.add(each);
       }
     }
-    all.addAll(
-        new TestOperations(session, names, new TableCopies(catalogue, nodes, indexWait), shards)
-            .all(environment.tasks()));
+    all.addAll(new TestOperations(session, names, served, shards).all());
     return all;
   }
 

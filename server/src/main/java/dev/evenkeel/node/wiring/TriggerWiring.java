@@ -108,7 +108,7 @@ public final class TriggerWiring {
             base.environment,
             base.options.telemetry(),
             new TriggerMeters(base.options.telemetry()),
-            base.options.triggers(),
+            base.options.triggers().with(base.testing.functions()),
             base.region,
             base.router,
             base.system,

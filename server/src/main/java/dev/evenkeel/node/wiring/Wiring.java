@@ -171,7 +171,7 @@ final class Wiring {
             base.options.encryption(), base.catalogue, base.options.endpoint().requiresAccessKey()),
         base.scheduler.crashes(),
         base.settings.survey(),
-        () -> base.testing.onInitialized(indexWait, limits));
+        () -> base.testing.onInitialized(limits));
   }
 
   private TransactionService startTransactions() {

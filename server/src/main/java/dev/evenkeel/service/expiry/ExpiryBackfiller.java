@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// Backfills expiry entries in locally led partitions for items that predate the table's TTL
 /// attribute. Marks TTL as ENABLED when all partitions are done.
 public final class ExpiryBackfiller {
+  private static final String NAME = "expiry-backfiller";
+
   /// The most items scanned per step.
   private static final int ITEMS_PER_STEP = 500;
 
@@ -45,19 +47,26 @@ public final class ExpiryBackfiller {
   /// Split children whose backfill is known to be complete. Accessed only by the background task.
   private final Set<Long> backfilled = new HashSet<>();
 
+  /// @param isForTests a test server enables TTL again at each reset, and must not wait for a poll
   public ExpiryBackfiller(
       Environment environment,
       LocalNodes nodes,
       RequestRouter router,
       Catalogue catalogue,
-      BackgroundScheduler scheduler) {
+      BackgroundScheduler scheduler,
+      boolean isForTests) {
     this.environment = environment;
     this.nodes = nodes;
     this.router = router;
     this.catalogue = catalogue;
     this.pace = scheduler.pace(Work.TTL_BACKFILL);
     this.expiring = catalogue.select(ExpiryBackfiller::mayNeedBackfill);
-    this.task = BackgroundTask.every("expiry-backfiller", POLL_INTERVAL, this::runOnce);
+    if (isForTests) {
+      this.task = BackgroundTask.onDemand(NAME, this::runAndPoll);
+      expiring.onChange(task::wake);
+    } else {
+      this.task = BackgroundTask.every(NAME, POLL_INTERVAL, this::runOnce);
+    }
   }
 
   public BackgroundTask task() {
@@ -69,6 +78,11 @@ public final class ExpiryBackfiller {
     return expiry != null
         && (expiry.status() == Expiry.Status.ENABLING
             || !table.schema().partitioning().splits().isEmpty());
+  }
+
+  private void runAndPoll() throws InterruptedException {
+    task.wakeAfter(POLL_INTERVAL);
+    runOnce();
   }
 
   private void runOnce() throws InterruptedException {

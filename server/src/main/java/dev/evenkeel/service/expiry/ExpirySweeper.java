@@ -18,6 +18,7 @@ import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.ItemExpiry;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,7 @@ public final class ExpirySweeper {
   private final Supplier<Duration> delay;
   private final Predicate<Table> keepsExpired;
   private final FreshExpiries fresh;
+  private final LateWrites late;
   private final Pace pace;
   private final Probes probes;
   private final Counter deleted;
@@ -59,6 +62,7 @@ public final class ExpirySweeper {
   /// @param delay how long an expired item stays; it is overdue only after that time
   /// @param keepsExpired whether a test wants a table's expired items to stay for now
   /// @param isForDevelopment see [FreshExpiries]
+  /// @param isForTests see [LateWrites]
   public ExpirySweeper(
       Environment environment,
       Telemetry telemetry,
@@ -67,10 +71,15 @@ public final class ExpirySweeper {
       BackgroundScheduler scheduler,
       Supplier<Duration> delay,
       Predicate<Table> keepsExpired,
-      BooleanSupplier isForDevelopment) {
+      BooleanSupplier isForDevelopment,
+      boolean isForTests) {
     this.fresh = new FreshExpiries(isForDevelopment, () -> nodes.trustedTime().isDisputed());
     fresh.follow(nodes.trustedTime().read());
-    nodes.forEach(node -> node.setExpiryListener(fresh::onWrites));
+    this.late = new LateWrites(environment.clock());
+    late.follow(nodes.trustedTime().read());
+    Consumer<List<Command.Mutation>> onWrites = fresh::onWrites;
+    nodes.forEach(
+        node -> node.setExpiryListener(isForTests ? onWrites.andThen(late::onWrites) : onWrites));
     this.delay = delay;
     this.keepsExpired = keepsExpired;
     this.environment = environment;
@@ -100,6 +109,7 @@ public final class ExpirySweeper {
   long runOnce() {
     TrustedTime.Reading time = nodes.trustedTime().read();
     fresh.follow(time);
+    late.follow(time);
     long lag = 0;
     for (StorageNode node : nodes) {
       for (StorageReplica replica : node.needingMaintenance()) {
@@ -116,7 +126,7 @@ public final class ExpirySweeper {
   /// @return how many seconds overdue the oldest one was
   private long sweep(StorageReplica replica, TrustedTime.Reading time) {
     Table table = table(replica.partition().table());
-    if (table == null || keepsExpired.test(table)) {
+    if (table == null || keepsExpired.test(table) || late.isWithin(delay.get())) {
       return 0;
     }
     boolean isFresh = fresh.covers(table, time);

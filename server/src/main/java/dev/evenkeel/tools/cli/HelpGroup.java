@@ -32,7 +32,7 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup(
               "Test an application",
               "",
-              "requests fault sweep save reset close-shards link isolate"),
+              "requests fault sweep advice save reset close-shards link isolate"),
           new HelpGroup("Test a cluster", "", "bench gameday forget-routes"),
           new HelpGroup("Use the command line", "", "completion help"));
 

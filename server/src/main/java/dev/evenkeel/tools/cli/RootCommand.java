@@ -4,6 +4,7 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.tools.bench.BenchCommand;
+import dev.evenkeel.tools.cli.admin.AdviceCommand;
 import dev.evenkeel.tools.cli.admin.AlarmsCommand;
 import dev.evenkeel.tools.cli.admin.ArchiveCommand;
 import dev.evenkeel.tools.cli.admin.AvailabilityCommand;
@@ -187,6 +188,7 @@ public final class RootCommand implements Runnable {
     commands.add("reset", () -> new ResetCommand(context));
     commands.add("requests", () -> new RequestsCommand(context));
     commands.add("sweep", () -> new SweepCommand(context));
+    commands.add("advice", () -> new AdviceCommand(context));
     commands.add("save", () -> new SaveCommand(context));
     commands.add("close-shards", () -> new CloseShardsCommand(context));
     commands.add("fault", () -> new FaultCommand(context));

@@ -68,6 +68,16 @@ final class Intrinsics {
     return scalar(resolve(value));
   }
 
+  /// Evaluates only the outer `Fn::If` and `AWS::NoValue`, so that the rest may stay unresolved.
+  AttributeValue branch(AttributeValue value) throws SyntaxException {
+    if (has(value, UNRESOLVED) || text(at(value, "Ref")).equals("AWS::NoValue")) {
+      return resolve(value);
+    }
+    return has(value, "Fn::If")
+        ? branch(at(value, "Fn::If", holds(at(value, "Fn::If", "0")) ? "1" : "2"))
+        : value;
+  }
+
   /// Whether a resource or an output has no condition, or one that holds.
   boolean exists(AttributeValue part) throws SyntaxException {
     return !has(part, "Condition") || holds(at(part, "Condition"));

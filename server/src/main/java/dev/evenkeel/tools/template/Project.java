@@ -11,6 +11,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.L;
 import dev.evenkeel.data.model.AttributeValue.M;
 import dev.evenkeel.data.model.AttributeValue.Null;
+import dev.evenkeel.data.model.FunctionRole;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.Responses;
 import java.nio.file.Files;
@@ -145,6 +146,10 @@ public final class Project {
 
   public List<Trigger> triggers() {
     return triggers;
+  }
+
+  public List<FunctionRole> roles() {
+    return templates.values().stream().flatMap(each -> each.roles().stream()).toList();
   }
 
   public List<Destination> destinations() {

@@ -15,6 +15,7 @@ import dev.evenkeel.data.model.AttributeValue.M;
 import dev.evenkeel.data.model.AttributeValue.Null;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.Responses;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ final class ServerlessFile {
       }
     }
     AttributeValue prefix = variables.functionPrefix();
+    AttributeValue provider = providerAccess(variables);
     section.apply("Parameters").put("AWS::StackName", object("Default", variables.stackName()));
     for (AttributeValue part : parts(variables.self("functions"))) {
       List<AttributeValue> needed = new ArrayList<>(List.of(part));
@@ -59,7 +61,9 @@ final class ServerlessFile {
                   file, "left out functions or events: " + text(at(each, Intrinsics.UNRESOLVED))));
       members(part)
           .forEach((name, function) ->
-              section.apply("Resources").put("function:" + name, function(name, function, prefix)));
+              section
+                  .apply("Resources")
+                  .put("function:" + name, function(name, function, prefix, provider)));
     }
     addSeeds(file, variables.self("custom"), project);
     Map<String, AttributeValue> template = new HashMap<>();
@@ -73,7 +77,7 @@ final class ServerlessFile {
   }
 
   private static AttributeValue function(
-      String name, AttributeValue function, AttributeValue prefix) {
+      String name, AttributeValue function, AttributeValue prefix, AttributeValue provider) {
     Map<String, AttributeValue> events = new LinkedHashMap<>();
     for (AttributeValue event : elements(at(function, "events"))) {
       if (has(event, "stream") && !text(at(event, "stream", "type")).equals("kinesis")) {
@@ -90,7 +94,61 @@ final class ServerlessFile {
         "Type",
         "AWS::Serverless::Function",
         "Properties",
-        object("FunctionName", deployed, "Events", M.of(events)));
+        object(
+            "FunctionName",
+            deployed,
+            "Events",
+            M.of(events),
+            "Role",
+            role(has(function, "role") || hasStatements(function) ? function : provider),
+            "Policies",
+            policies(function, provider)));
+  }
+
+  /// Returns the provider's settings for roles. Only a test that uses a role reports their errors.
+  private static AttributeValue providerAccess(ServerlessVariables variables) {
+    Map<String, AttributeValue> access = new HashMap<>();
+    try {
+      for (String name : List.of("iam", "role", "iamRoleStatements", "iamManagedPolicies")) {
+        access.put(name, required(variables.self("provider." + name)));
+      }
+      return M.of(access);
+    } catch (SyntaxException e) {
+      return object("role", object(Intrinsics.UNRESOLVED, e.reason()));
+    }
+  }
+
+  private static boolean hasStatements(AttributeValue owner) {
+    return has(owner, "iamRoleStatements") || has(owner, "iam", "role", "statements");
+  }
+
+  /// Returns the reference to an existing role, or the null value if the framework creates one.
+  private static AttributeValue role(AttributeValue owner) {
+    AttributeValue role = has(owner, "role") ? at(owner, "role") : at(owner, "iam", "role");
+    if (role instanceof S) {
+      return object("Ref", role);
+    }
+    return members(role).keySet().stream().anyMatch(name -> name.matches("Ref|Fn::.*"))
+        ? role
+        : Null.INSTANCE;
+  }
+
+  /// A function with its own statements has those of the provider only if it inherits them.
+  private static List<AttributeValue> policies(AttributeValue function, AttributeValue provider) {
+    boolean inherits =
+        !hasStatements(function)
+            || Responses.isTrue(at(function, "iamRoleStatementsInherit"))
+            || Responses.isTrue(at(function, "iam", "inheritStatements"));
+    List<AttributeValue> policies = new ArrayList<>();
+    for (AttributeValue owner : inherits ? List.of(function, provider) : List.of(function)) {
+      policies.add(
+          object(
+              "Statement",
+              List.of(at(owner, "iamRoleStatements"), at(owner, "iam", "role", "statements"))));
+      policies.add(at(owner, "iamManagedPolicies"));
+      policies.add(at(owner, "iam", "role", "managedPolicies"));
+    }
+    return policies;
   }
 
   private static AttributeValue trigger(AttributeValue stream) {

@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.AttributeValue.L;
 import dev.evenkeel.data.model.AttributeValue.M;
 import dev.evenkeel.data.model.AttributeValue.Null;
 import dev.evenkeel.data.model.AttributeValue.S;
+import dev.evenkeel.data.model.FunctionRole;
 import dev.evenkeel.data.text.SyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,6 +116,20 @@ final class Template {
     if (!others.isEmpty()) {
       project.note(file, "left out the resources of type " + String.join(", ", others));
     }
+  }
+
+  /// Returns the roles of the template's functions.
+  List<FunctionRole> roles() {
+    return members(resources).keySet().stream()
+        .filter(id -> text(at(resources, id, "Type")).matches("AWS::(Serverless|Lambda)::Function"))
+        .map(id -> new RoleReader(resources, intrinsics).read(id, functionNames(object("Ref", id))))
+        .toList();
+  }
+
+  /// Returns the logical ID in a `Ref` or `Fn::GetAtt`, or an empty string for any other value.
+  static String target(AttributeValue value) {
+    AttributeValue target = has(value, "Ref") ? at(value, "Ref") : at(value, "Fn::GetAtt");
+    return text(target instanceof L ? at(target, "0") : target).replaceFirst("\\..*", "");
   }
 
   private void readTable(String id, String type, AttributeValue resource) throws SyntaxException {
@@ -281,8 +296,7 @@ final class Template {
 
   /// Returns the names under which `--functions` may list a function.
   private List<String> functionNames(AttributeValue function) {
-    AttributeValue target = has(function, "Ref") ? at(function, "Ref") : at(function, "Fn::GetAtt");
-    String id = text(target instanceof L ? at(target, "0") : target).replaceFirst("\\..*", "");
+    String id = target(function);
     boolean isFunction = has(resources, id) && !intrinsics.isQualifiedFunction(id);
     List<String> names =
         new ArrayList<>(isFunction ? names(id.replaceFirst("^function:", "")) : List.of());

@@ -35,12 +35,12 @@ public final class InitialTables {
 
   private InitialTables() {}
 
-  /// Returns once all tables are active and filled.
+  /// Returns once all tables are active and filled, with the project that defines them.
   ///
   /// @param options its consumers are called on any thread
   /// @param isDurable whether the server keeps its tables after a restart
   /// @throws SyntaxException with a reason that names the file and, if possible, the line
-  public static void load(
+  public static Project load(
       List<Path> paths, Project.Options options, Server server, boolean isDurable)
       throws SyntaxException, InterruptedException {
     Project project = ProjectFiles.read(paths, options);
@@ -75,6 +75,7 @@ public final class InitialTables {
     for (Project.Destination destination : project.destinations()) {
       enable(destination, server, options);
     }
+    return project;
   }
 
   /// A project must also start without its data stream, so a failed enabling is only a warning.

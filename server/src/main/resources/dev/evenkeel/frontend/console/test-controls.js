@@ -23,6 +23,12 @@ const KINDS = {
   'short-page': 'Ends each page after one item, with a key to continue.',
   'slow-create': 'New tables stay in the status CREATING.',
   'no-expiry': 'Expired items stay visible.',
+  'failed-statement': 'Throttles every second statement of a batch.',
+  reorder: 'Reverses the items of BatchGetItem.',
+  'empty-page': 'GetRecords returns no records, although there are some.',
+  redelivery: 'Triggers deliver each batch twice.',
+  crash: 'Returns an error that SDKs do not retry.',
+  'crash-after-write': 'Applies the write, and then returns an error that SDKs do not retry.',
 };
 
 /** Suggestions. Errors and latency can also strike other operations. */

@@ -15,6 +15,7 @@ import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.schema.EncryptionRules;
 import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.ReplicaChanges;
+import dev.evenkeel.frontend.api.table.StreamStarts;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableQuotas;
 import dev.evenkeel.frontend.api.table.TableResolver;
@@ -74,7 +75,8 @@ public final class TestTables {
           (_, _, _) -> false,
           () -> 1,
           TableQuotas.NONE,
-          new EncryptionRules(() -> false, () -> ""));
+          new EncryptionRules(() -> false, () -> ""),
+          StreamStarts.NOW);
 
   final List<Operation> all =
       Stream.of(

@@ -135,7 +135,8 @@ final class TableSweepTest {
             new BackgroundScheduler(partition.environment(), telemetry, () -> false),
             () -> Duration.ZERO,
             _ -> false,
-            () -> false);
+            () -> false,
+            false);
     put("past", AttributeValue.N.of(now - 1), 1);
     setPeerClocks((now - Duration.ofDays(1).toSeconds()) * 1_000_000);
     sweeper.runOnce();

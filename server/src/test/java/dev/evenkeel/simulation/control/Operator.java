@@ -170,11 +170,15 @@ final class Operator {
             "ReportOutcome",
             "StartSweep",
             "CheckSweep",
+            "BeginAction",
+            "EndAction",
+            "DescribeAdvice",
+            "UseRole",
             "ContinueSweep")) {
       String body =
           switch (operation) {
             case "AddFault" -> "{'Kind':'error'}";
-            case "CheckSweep", "ContinueSweep" -> "{'SweepId':1}";
+            case "CheckSweep", "ContinueSweep", "BeginAction", "EndAction" -> "{'SweepId':1}";
             case "CloseShards" -> "{'TableName':'any'}";
             default -> "{}";
           };

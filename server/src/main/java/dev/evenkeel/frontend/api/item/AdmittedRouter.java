@@ -95,6 +95,7 @@ public final class AdmittedRouter {
       router.write(write, done);
       return;
     }
+    interference.beforeWrite(write);
     if (interference.conflicts(table)) {
       done.accept(new WriteOutcome.Conflict());
       return;
@@ -112,6 +113,9 @@ public final class AdmittedRouter {
         outcome -> {
           if (isThrottled(outcome)) {
             countThrottled.run();
+          }
+          if (outcome instanceof WriteOutcome.Applied) {
+            interference.afterWrite(write);
           }
           settle(table, taken, outcome);
           done.accept(toClientOutcome(table, write, withLiteralError(table, write, outcome)));
@@ -143,6 +147,7 @@ public final class AdmittedRouter {
     Map<Long, Boolean> forwarded = new HashMap<>();
     for (int position = 0; position < writes.size(); position++) {
       ItemWrite write = writes.get(position);
+      interference.beforeWrite(write);
       @Nullable Table table = catalogue.find(write.table().name());
       ApiException rejection =
           table == null
@@ -191,6 +196,7 @@ public final class AdmittedRouter {
     }
     return switch (part) {
       case WriteOutcome.Part.Done(var effect) -> {
+        interference.afterWrite(write);
         settle(table, estimatedHalves(write), effect);
         admission.hot().recordRequest(table.id(), write.partition(), false);
         yield part;
@@ -249,6 +255,7 @@ public final class AdmittedRouter {
       router.read(schema, partition, sort, consistent, done);
       return;
     }
+    interference.beforeRead(schema, partition, sort);
     long taken = Capacity.readHalves(0, consistent);
     ApiException rejection = admission.read(table, table.id(), taken);
     if (rejection != null) {
@@ -302,6 +309,7 @@ public final class AdmittedRouter {
       boolean consistent) {
     Attempt.onSend();
     @Nullable Table table = catalogue.find(schema.name());
+    interference.beforeRead(schema, partition, null);
     @Nullable PastState past =
         table == null || consistent
             ? null

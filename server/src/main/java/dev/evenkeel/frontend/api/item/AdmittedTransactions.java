@@ -63,7 +63,12 @@ public final class AdmittedTransactions {
       ResponseBudget budget) {
     Attempt.onSend();
     TokenScope scope = new TokenScope(options, version.allows(Feature.TOKEN_SCOPES));
-    WriteResult result = admitAndWrite(token, scope, actions, budget);
+    actions.forEach(action -> interference.beforeWrite(action.write()));
+    WriteResult result =
+        admitAndWrite(token == null ? null : interference.token(token), scope, actions, budget);
+    if (result instanceof WriteResult.Committed) {
+      actions.forEach(action -> interference.afterWrite(action.write()));
+    }
     for (int i = 0; i < actions.size(); i++) {
       ItemWrite write = actions.get(i).write();
       boolean isThrottled =
@@ -209,6 +214,7 @@ public final class AdmittedTransactions {
   ///   TransactionCanceledException for a hot partition or a conflict
   public List<@Nullable BinaryItem> read(List<ItemKey> items, ResponseBudget budget) {
     Attempt.onSend();
+    items.forEach(item -> interference.beforeRead(item.table(), item.partition(), item.sort()));
     List<TableSchema> tables = items.stream().map(ItemKey::table).toList();
     List<Reason> conflict = injectedConflict(tables);
     if (!conflict.isEmpty()) {

@@ -163,7 +163,9 @@ final class BatchGetItem implements Operation.WithCaller {
     List<BinaryItem> unprocessed = new ArrayList<>();
     ConsumedCapacity consumed = new ConsumedCapacity(table.tableName);
     out.array(table.tableName);
-    for (Request request : table.requests) {
+    boolean isReversed =
+        table.requests.size() > 1 && service.interference().reorders(table.table.name());
+    for (Request request : isReversed ? table.requests.reversed() : table.requests) {
       if (out.body().length() < TEXT_BYTES_MAX
           && request.outcome.join() instanceof ReadOutcome.Item(var item)) {
         consumed.table(Capacity.readHalves(billed.of(item), table.consistent));

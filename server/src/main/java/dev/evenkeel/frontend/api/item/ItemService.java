@@ -81,6 +81,10 @@ public final class ItemService {
     return new AdmittedTransactions(coordinator, catalogue, admission, interference, version);
   }
 
+  Interference interference() {
+    return interference;
+  }
+
   Expressions expressions() {
     return expressions;
   }

@@ -95,6 +95,7 @@ final class CreateTable implements Operation.Blocking {
   private final ResourceIds ids;
   private final TableQuotas quotas;
   private final EncryptionRules encryption;
+  private final StreamStarts streamStarts;
 
   CreateTable(TableService service, PolicyRules policies) {
     this.environment = service.environment();
@@ -108,6 +109,7 @@ final class CreateTable implements Operation.Blocking {
     this.ids = service.ids();
     this.quotas = service.quotas();
     this.encryption = service.encryption();
+    this.streamStarts = service.streamStarts();
   }
 
   /// A validated table definition.
@@ -234,7 +236,8 @@ final class CreateTable implements Operation.Blocking {
   }
 
   private DerivedState derivation(TableSpec spec, long nowMillis) {
-    DerivedState derivation = spec.stream().created(DerivedState.NONE, nowMillis);
+    DerivedState derivation =
+        spec.stream().created(DerivedState.NONE, streamStarts.millis(spec.name(), nowMillis));
     for (TableIndex index : spec.globalIndexes()) {
       int count = partitions.count(index.capacity().warm());
       derivation =

@@ -16,6 +16,7 @@ public final class TableService {
   private final ResourceIds ids;
   private final TableQuotas quotas;
   private final EncryptionRules encryption;
+  private final StreamStarts streamStarts;
 
   /// Creates the service.
   ///
@@ -27,7 +28,9 @@ public final class TableService {
       TableWaiter waiter,
       Supplier<Integer> partitions,
       TableQuotas quotas,
-      EncryptionRules encryption) {
+      EncryptionRules encryption,
+      StreamStarts streamStarts) {
+    this.streamStarts = streamStarts;
     this.encryption = encryption;
     this.quotas = quotas;
     this.environment = environment;
@@ -64,6 +67,10 @@ public final class TableService {
 
   public EncryptionRules encryption() {
     return encryption;
+  }
+
+  StreamStarts streamStarts() {
+    return streamStarts;
   }
 
   public TableQuotas quotas() {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -28,7 +29,8 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel policy`: the parts of access control that `aws iam` does not cover.
 @Command(
     name = "policy",
-    description = "Explain access decisions, and set the keys of identity providers.")
+    description =
+        "Explain access decisions, generate a least policy, and set the keys of identity providers.")
 public final class PolicyCommand {
 
   private PolicyCommand() {}
@@ -36,7 +38,48 @@ public final class PolicyCommand {
   public static CommandLine line(CommandContext context) {
     return new CommandLine(new PolicyCommand())
         .addSubcommand(new Check(context))
+        .addSubcommand(new Generate(context))
         .addSubcommand(new OidcKeys(context));
+  }
+
+  @Command(name = "generate", description = "Print the least policy that recorded requests need.")
+  private static final class Generate extends ClientCommand {
+    @Parameters(
+        paramLabel = "FILE",
+        description =
+            "The record of a test run (default: the requests of the running test server).")
+    private List<Path> files = new ArrayList<>();
+
+    @Option(
+        names = "--function",
+        paramLabel = "NAME",
+        description = "Use only the requests that ran under this function's role.")
+    private @Nullable String function;
+
+    Generate(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected OptionalInt runWithoutServer() throws CommandException {
+      if (files.isEmpty()) {
+        return OptionalInt.empty();
+      }
+      print(RecordFiles.query(files, advice -> advice.policy(function)));
+      return OptionalInt.of(ExitCodes.OK);
+    }
+
+    @Override
+    protected int run(DynamoClient client) throws ClientException, InterruptedException {
+      AttributeValue.M request =
+          function == null
+              ? JsonText.object("LeastPolicy", true)
+              : JsonText.object("LeastPolicy", true, "Function", function);
+      print(
+          Responses.text(
+              client.call(DynamoClient.ADMIN + "DescribeAdvice", request.values()).get("policy")));
+      return ExitCodes.OK;
+    }
   }
 
   @Command(

@@ -19,6 +19,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,9 +49,31 @@ public final class SweepCommand extends ClientCommand {
   private @Nullable String check;
 
   @Option(
+      names = "--before",
+      paramLabel = "COMMAND",
+      description = "Prepare each run, without faults.")
+  private @Nullable String before;
+
+  @Option(
+      names = "--after-failure",
+      paramLabel = "COMMAND",
+      description = "Add runs with a crash, and verify what must hold after it.")
+  private @Nullable String afterFailure;
+
+  @Option(names = "--repeat", description = "Add runs that repeat the command after a crash.")
+  private boolean repeats;
+
+  @Option(
+      names = "--accept",
+      paramLabel = "RUN",
+      split = ",",
+      description = "Accept these runs of a report.")
+  private List<String> accepted = new ArrayList<>();
+
+  @Option(
       names = "--max-runs",
       paramLabel = "N",
-      description = "The limit for runs with a fault (default: 100).")
+      description = "The limit for runs with a fault (default: 500).")
   private @Nullable Integer runsMax;
 
   @Option(names = "--only", paramLabel = "RUN", description = "Repeat one run of a report.")
@@ -70,7 +93,19 @@ public final class SweepCommand extends ClientCommand {
   @Override
   protected int run(DynamoClient client)
       throws ClientException, CommandException, InterruptedException {
-    Map<String, AttributeValue> options = new HashMap<>(JsonText.object("Skip", skipped).values());
+    Map<String, String> commands = new TreeMap<>();
+    Stream.ofNullable(before).forEach(each -> commands.put("before", each));
+    Stream.ofNullable(afterFailure).forEach(each -> commands.put("after-failure", each));
+    if (repeats) {
+      commands.put("repeat", action);
+    }
+    Map<String, AttributeValue> options =
+        new HashMap<>(
+            JsonText.object(
+                    "Skip", skipped, "Accept", accepted, "Steps", List.copyOf(commands.keySet()))
+                .values());
+    commands.put("action", action);
+    Stream.ofNullable(check).forEach(each -> commands.put("check", each));
     Stream.ofNullable(runsMax).forEach(each -> options.put("MaxRuns", AttributeValue.N.of(each)));
     Stream.ofNullable(only).forEach(each -> options.put("Only", new AttributeValue.S(each)));
     Map<String, AttributeValue> step = client.callOnce(DynamoClient.ADMIN + "StartSweep", options);
@@ -78,14 +113,14 @@ public final class SweepCommand extends ClientCommand {
         Map.of("SweepId", AttributeValue.N.of(Responses.number(step.get("id"))));
     while (!Responses.isTrue(step.get("done"))) {
       ResetCommand.printWarnings(step, context());
-      @Nullable String error = execute(action, client.target());
-      if (error == null && check != null) {
-        client.call(DynamoClient.ADMIN + "CheckSweep", id);
-        error = execute(check, client.target());
-      }
+      @Nullable String command = commands.get(Responses.text(step.get("step")));
+      @Nullable String error = command == null ? null : execute(command, client.target());
       Map<String, AttributeValue> outcome = new HashMap<>(id);
       Stream.ofNullable(error).forEach(each -> outcome.put("Error", new AttributeValue.S(each)));
-      step = client.callOnce(DynamoClient.ADMIN + "ContinueSweep", outcome);
+      step =
+          client.callOnce(
+              DynamoClient.ADMIN + (step.containsKey("step") ? "CheckSweep" : "ContinueSweep"),
+              outcome);
     }
     print(Responses.text(step.get("report")));
     return Responses.isTrue(step.get("passed")) ? ExitCodes.OK : ExitCodes.FAILURE;

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -60,11 +61,23 @@ public abstract class ClientCommand implements Callable<Integer> {
     context.out().writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
+  /// Runs the command if its arguments need no server, and therefore no credentials.
+  ///
+  /// @return the exit status, or nothing if [#run] must be called
+  protected OptionalInt runWithoutServer() throws CommandException {
+    return OptionalInt.empty();
+  }
+
   @Override
   public final Integer call() throws CommandException, InterruptedException {
     String table = table();
     if (table != null && !TableSchema.isName(table) && !table.startsWith("arn:")) {
       throw invalidTableName(table);
+    }
+    OptionalInt status = runWithoutServer();
+    if (status.isPresent()) {
+      context.out().flush();
+      return status.getAsInt();
     }
     DynamoClient client = new DynamoClient(server.target(context.variables()), retryTimeout());
     try {
