@@ -1,6 +1,8 @@
 // The test controls of one server.
-/** @import { Evenkeel, SweepOptions } from '../types/index.js' */
+/** @import { Evenkeel } from '../types/index.js' */
+const { rejectUnknown } = require('./options.js');
 const { post } = require('./post.js');
+const { race, sweep } = require('./sweep.js');
 
 /**
  * @param {string} body an error response
@@ -48,46 +50,17 @@ function sdkDatabase(variables = process.env) {
 }
 
 /**
- * Prints the new warnings, and returns the requests of a failed test as text.
+ * Reports the end of a test, and prints the new warnings.
  * @param {ReturnType<typeof caller>} call
- * @param {boolean} hasFailed
- * @returns {Promise<string>}
+ * @param {{ name: string, hasFailed: boolean }} [test]
+ * @returns {Promise<{ requests: string, record?: string }>} the requests of a failed test, and the record for the advice
  */
-async function reportTest(call, hasFailed = false) {
+async function reportTest(call, test) {
   // A server without test controls has nothing to report, and a dead one has already failed the test.
-  const { requests } = await call('test-report', { Failed: hasFailed }).catch(() => ({ requests: [] }));
-  return requests.length > 0 ? ['Requests to Evenkeel:', ...requests].join('\n  ') : '';
-}
-
-/**
- * @param {ReturnType<typeof caller>} call
- * @param {() => unknown} action
- * @param {SweepOptions} options
- * @returns {Promise<string>}
- */
-async function sweep(call, action, { check, maxRuns, only, skip }) {
-  const { id } = await call('sweep-start', { MaxRuns: maxRuns, Only: only, Skip: skip });
-  let cause;
-  for (;;) {
-    let failure;
-    try {
-      await action();
-      await call('sweep-check', { SweepId: id });
-      if ((await check?.()) === false) {
-        throw new Error('check returned false');
-      }
-    } catch (error) {
-      cause ??= error;
-      failure = String(error);
-    }
-    const { done, passed, report } = await call('sweep-continue', { SweepId: id, Error: failure });
-    if (done) {
-      if (!passed) {
-        throw new Error(report, { cause });
-      }
-      return report;
-    }
-  }
+  const { requests = [], record } = await call('test-report', { Test: test?.name, Failed: test?.hasFailed }).catch(
+    () => ({}),
+  );
+  return { requests: requests.length > 0 ? ['Requests to Evenkeel:', ...requests].join('\n  ') : '', record };
 }
 
 /**
@@ -111,7 +84,9 @@ function controls(endpoint, database = sdkDatabase) {
     endpoint,
     reset: async () => void (await call('reset')),
     save: async () => void (await call('save')),
-    async fault(kind, { table, operation, count, fraction, millis, keep } = {}) {
+    async fault(kind, options = {}) {
+      rejectUnknown('fault()', options, ['table', 'operation', 'count', 'fraction', 'millis', 'keep']);
+      const { table, operation, count, fraction, millis, keep } = options;
       const { id } = await call('fault-add', {
         Kind: kind,
         TableName: table,
@@ -132,7 +107,20 @@ function controls(endpoint, database = sdkDatabase) {
       }
       return requests;
     },
-    sweep: (action, options = {}) => sweep(call, action, options),
+    sweep: (action, check, options) => sweep(call, action, check, options),
+    race: (...given) => race(call, given),
+    async asRole(name, action) {
+      await call('role', { Function: name });
+      try {
+        return await action();
+      } finally {
+        await call('role');
+      }
+    },
+    advice: async (accept) => {
+      const { findings, report } = await call('advice', { Accept: accept });
+      return { findings, report };
+    },
     database: (accessKey, region) => controls(endpoint, () => `${accessKey}/${region}`),
   };
 }

@@ -6,6 +6,7 @@ const os = require('node:os');
 const path = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
 const { caller, controls, reportTest, sdkDatabase, warn } = require('./controls.js');
+const { rejectUnknown } = require('./options.js');
 const { findProgram } = require('./program.js');
 const { configureSdk } = require('./sdk.js');
 
@@ -44,7 +45,7 @@ const shown = new Set();
  * @param {string} warning
  */
 function warnOnce(warning) {
-  const directory = process.env.JEST_EVENKEEL_WARNINGS;
+  const directory = process.env.JEST_EVENKEEL_RUN;
   if (shown.has(warning)) {
     return;
   }
@@ -65,7 +66,9 @@ function warnOnce(warning) {
  * @param {Options} [options]
  * @returns {Promise<Server>}
  */
-async function start({ init, args = [] } = {}) {
+async function start(options = {}) {
+  rejectUnknown('start()', options, ['init', 'args']);
+  const { init, args = [] } = options;
   const program = findProgram();
   // The server gets its own data directory and configuration, so that it ignores the project's keys and settings.
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'evenkeel-'));

@@ -3,8 +3,13 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { fileURLToPath } from 'node:url';
+import { beginRun, configureRun } from './advice.js';
+import { rejectUnknown } from './options.js';
 import { blockSdk } from './sdk.js';
 import { freshEndpoint } from './setup.js';
+
+/** @type {string | undefined} All projects of a run share it. */
+let directory;
 
 /**
  * Vitest runs each test file in a new process. The main process therefore owns the servers, and each test file
@@ -12,6 +17,7 @@ import { freshEndpoint } from './setup.js';
  * @param {SetupOptions} [options]
  */
 export function evenkeel(options = {}) {
+  rejectUnknown('evenkeel()', options, ['init', 'args', 'services', 'advice', 'accept', 'record']);
   let root = '';
   return {
     name: 'evenkeel',
@@ -22,6 +28,7 @@ export function evenkeel(options = {}) {
         return {};
       }
       blockSdk();
+      directory ??= beginRun();
       // Vite would append a returned file to those of the project.
       config.test ??= {};
       config.test.setupFiles = [
@@ -31,7 +38,7 @@ export function evenkeel(options = {}) {
       const pool = createServer((request, response) => {
         response.setHeader('Connection', 'close');
         freshEndpoint(`${root}${request.url}`, root, options).then(
-          (endpoint) => response.end(JSON.stringify({ endpoint, services: options.services })),
+          (endpoint) => response.end(JSON.stringify({ endpoint, services: options.services, directory })),
           (error) => response.writeHead(500).end(error.message),
         );
       });
@@ -47,6 +54,9 @@ export function evenkeel(options = {}) {
     /** @param {{ root: string }} config */
     configResolved(config) {
       root = config.root;
+      if (directory) {
+        configureRun(directory, root, options);
+      }
     },
   };
 }

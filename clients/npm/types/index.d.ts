@@ -11,6 +11,12 @@ export type Service = 'application-auto-scaling' | 'iam' | 'kms' | 'lambda' | 's
 export interface SetupOptions extends Options {
   /** The other APIs whose clients use Evenkeel too. */
   services?: Service[];
+  /** Whether the run ends with advice, and whether a finding fails it. The default is `print`. */
+  advice?: 'print' | 'fail' | 'off';
+  /** The findings to leave out, such as `lost-update:orders`. */
+  accept?: string[];
+  /** A file for the record of the run, which `evenkeel policy generate` reads. */
+  record?: string;
 }
 
 export type FaultKind =
@@ -24,7 +30,21 @@ export type FaultKind =
   | 'index-lag'
   | 'short-page'
   | 'slow-create'
-  | 'no-expiry';
+  | 'no-expiry'
+  | 'failed-statement'
+  | 'reorder'
+  | 'empty-page'
+  | 'redelivery'
+  | 'crash'
+  | 'crash-after-write';
+
+/** The faults of a sweep. */
+export type SweepFaultKind =
+  | Exclude<FaultKind, 'latency' | 'slow-create'>
+  | 'crash-repeat'
+  | 'crash-after-write-repeat'
+  | 'earlier-stale-read'
+  | 'earlier-index-lag';
 
 /** Without `count` or `fraction`, a fault applies to every matching request until it is cleared. */
 export interface FaultOptions {
@@ -68,15 +88,29 @@ export interface RecordedRequest {
   text: string;
 }
 
-export interface SweepOptions {
-  /** Verifies the outcome of each run, and throws if it is wrong. Its requests get no faults. */
-  check?: () => unknown;
-  /** The limit for runs with a fault. The default is 100. */
+/** An action or a check. It fails if it throws. A check also fails if it returns `false`. */
+export type Step = () => unknown;
+
+export interface RaceOptions {
+  /** Prepares each run, for example by resetting a mock. Its requests get no faults. */
+  before?: Step;
+  /** The limit of runs. To reach it is a failure. The default is 500. */
   maxRuns?: number;
-  /** Repeats one run of a report, such as `PutItem:orders:1:error`. */
+  /** Repeats one run of a report, such as `PutItem:orders:1:error` or the order `1,2,2,1`. */
   only?: string;
+  /** The runs of a report whose outcome is acceptable. */
+  accept?: string[];
+}
+
+export interface SweepOptions extends RaceOptions {
+  /** Verifies the outcome of each run. Its requests get no faults. */
+  check?: Step;
+  /** Adds runs with a crash, and verifies what must hold after it. */
+  afterFailure?: Step;
+  /** Adds runs in which the action is repeated after a crash, and must then pass `check`. */
+  repeat?: boolean;
   /** Leaves out these faults. */
-  skip?: FaultKind[];
+  skip?: SweepFaultKind[];
 }
 
 /** Controls a server that runs with `--in-memory` or `--test-controls`. */
@@ -93,7 +127,16 @@ export interface Evenkeel {
    * Runs the action from the current state, once for each fault that AWS could give each of its requests.
    * Returns the report, or throws it if a run fails.
    */
-  sweep(action: () => unknown, options?: SweepOptions): Promise<string>;
+  sweep(action: Step, check?: Step | SweepOptions, options?: SweepOptions): Promise<string>;
+  /**
+   * Runs the actions side by side, in every order of their requests that can make a difference. The last function is
+   * the check. Returns the report, or throws it if a run fails.
+   */
+  race(...actionsAndCheck: [Step, Step, Step, ...Step[]] | [Step, Step, Step, ...Step[], RaceOptions]): Promise<string>;
+  /** Runs the action under the role that a template of `init` gives a function. */
+  asRole<T>(functionName: string, action: () => T | Promise<T>): Promise<T>;
+  /** Returns what this server's requests show, without the accepted findings. */
+  advice(accept?: string[]): Promise<{ findings: number; report: string }>;
   /** Controls the database of another access key and region, on a server with `--isolated-databases`. */
   database(accessKey: string, region: string): Evenkeel;
   /** Injects a fault. */

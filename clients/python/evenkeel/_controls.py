@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-import inspect
+import contextlib
 import json
 import os
-import traceback
 import urllib.error
 import urllib.request
 import warnings
-from collections.abc import Callable, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
+
+from evenkeel._sweep import Step, run
 
 FaultKind = Literal[
     "error",
@@ -25,6 +26,12 @@ FaultKind = Literal[
     "short-page",
     "slow-create",
     "no-expiry",
+    "failed-statement",
+    "reorder",
+    "empty-page",
+    "redelivery",
+    "crash",
+    "crash-after-write",
 ]
 
 _REQUEST_TIMEOUT_SECONDS = 300
@@ -62,6 +69,16 @@ class Request:
 
     def __repr__(self) -> str:
         return f"<{self.text}>"
+
+
+class Outcome(NamedTuple):
+    """What the server returns at the end of a test."""
+
+    warnings: list[str]
+    requests: list[str]
+    """Empty unless the test has failed."""
+    record: str | None
+    """A line for `evenkeel advice`."""
 
 
 class Fault:
@@ -162,47 +179,71 @@ class Controls:
 
     def sweep(
         self,
-        action: Callable[[], object],
-        check: Callable[[], object] | None = None,
+        action: Step,
+        check: Step | None = None,
         *,
+        before: Step | None = None,
+        after_failure: Step | None = None,
+        repeat: bool = False,
         max_runs: int | None = None,
         only: str | None = None,
-        skip: Sequence[FaultKind] = (),
+        skip: Sequence[str] = (),
+        accept: Sequence[str] = (),
     ) -> str:
         """Runs `action` from the current state, once for each fault that AWS could give each of its requests.
 
-        `check` verifies the outcome of each run, and its requests get no faults. Returns the report, or raises it as an
-        AssertionError if a run fails.
+        `before` prepares each run, and `check` verifies its outcome. Their requests get no faults. `after_failure` adds
+        runs with a crash, and verifies what must hold after it. `repeat` adds runs that repeat the action after a
+        crash. Returns the report, or raises it as an AssertionError if a run fails.
         """
         __tracebackhide__ = True
-        number = self._post("sweep-start", MaxRuns=max_runs, Only=only, Skip=list(skip))["id"]
-        cause = None
-        while True:
-            failure = None
-            try:
-                _call(action)
-                self._post("sweep-check", SweepId=number)
-                if check and _call(check) is False:
-                    raise AssertionError("check returned False")
-            except (KeyboardInterrupt, SystemExit):
-                raise
-            except BaseException as error:  # The failures of pytest.raises() and pytest.fail() are not Exceptions.
-                cause = cause or error
-                failure = "".join(traceback.format_exception_only(type(error), error))
-            step = self._post("sweep-continue", SweepId=number, Error=failure)
-            if step["done"]:
-                if not step["passed"]:
-                    raise AssertionError(step["report"]) from cause
-                return str(step["report"])
+        steps = {
+            "before": before,
+            "action": action,
+            "repeat": action if repeat else None,
+            "check": check,
+            "after-failure": after_failure,
+        }
+        return run(self._post, steps, MaxRuns=max_runs, Only=only, Skip=list(skip), Accept=list(accept))
 
-    def _report_test(self, *, has_failed: bool = False) -> tuple[list[str], list[str]]:
-        """Returns the new warnings, and the requests of a test that has failed."""
+    def race(
+        self,
+        *steps: Step,
+        check: Step | None = None,
+        before: Step | None = None,
+        max_runs: int | None = None,
+        only: str | None = None,
+        accept: Sequence[str] = (),
+    ) -> str:
+        """Runs actions side by side, in every order of their requests that can make a difference.
+
+        Without `check`, the last of the `steps` is the check. Returns the report, or raises it as an AssertionError if
+        a run fails.
+        """
+        __tracebackhide__ = True
+        actions = steps if check else steps[:-1]
+        if len(actions) <= 1:
+            raise TypeError("race() needs at least two actions, and then a check")
+        others = {"before": before, "check": check or steps[-1]}
+        return run(self._post, others, actions, MaxRuns=max_runs, Only=only, Accept=list(accept))
+
+    @contextlib.contextmanager
+    def as_role(self, function: str) -> Iterator[None]:
+        """Runs the block's requests under the role that a template of the initial tables gives a function."""
+        self._post("role", Function=function)
         try:
-            response = self._send("test-report", {"Failed": has_failed})
-            return response["warnings"], response["requests"]
+            yield
+        finally:
+            self._post("role")
+
+    def _report_test(self, name: str | None = None, *, has_failed: bool = False) -> Outcome:
+        """Reports the end of a test."""
+        try:
+            response = self._send("test-report", {"Test": name, "Failed": has_failed})
+            return Outcome(response["warnings"], response["requests"], response.get("record"))
         except Exception:
             # The server may have no test controls, or the test may have mocked or blocked the network.
-            return [], []
+            return Outcome([], [], None)
 
     def _post(self, action: str, **members: object) -> dict[str, Any]:
         response = self._send(action, {name: value for name, value in members.items() if value is not None})
@@ -228,13 +269,6 @@ class Controls:
 def warn(messages: Sequence[str]) -> None:
     for message in messages:
         warnings.warn(message, EvenkeelWarning, stacklevel=2)
-
-
-def _call(function: Callable[[], object]) -> object:
-    result = function()
-    if inspect.isawaitable(result):
-        raise TypeError("a sweep cannot await a coroutine; wrap it in asyncio.run()")
-    return result
 
 
 def _reason(body: bytes) -> str | None:

@@ -35,7 +35,7 @@ class Server(Controls):
         return self
 
     def __exit__(self, *_: object) -> None:
-        messages, _requests = self._report_test()
+        messages = self._report_test().warnings
         self.stop()
         warn(messages)
 
@@ -95,7 +95,7 @@ def start(
             raise EvenkeelError("\n".join([f"{program} {failure}:", *lines]))
         time.sleep(_POLL_SECONDS)
     server.endpoint = ready.read_text("utf-8").strip()
-    warn(Controls(server.endpoint, database="")._report_test()[0])
+    warn(Controls(server.endpoint, database="")._report_test().warnings)
     return server
 
 

@@ -12,7 +12,8 @@ from urllib.parse import urlsplit
 
 import pytest
 from evenkeel import EvenkeelError, EvenkeelWarning, Server, start
-from evenkeel._controls import warn
+from evenkeel._advice import AdvicePlugin
+from evenkeel._controls import Outcome, warn
 from evenkeel._discovery import uses_fixtures
 
 _SERVICES = ("application-auto-scaling", "iam", "kms", "lambda", "sts")
@@ -24,6 +25,7 @@ _UNDETECTED = (
     " add 'evenkeel = true' to pytest's configuration"
 )
 _IS_DECIDED = pytest.StashKey[bool]()
+_ADVICE = pytest.StashKey[AdvicePlugin]()
 _servers: dict[pytest.Config, Server] = {}
 _start_warnings: dict[pytest.Config, list[str]] = {}
 
@@ -33,6 +35,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("evenkeel_init", "paths of the initial tables and items, one per line", type="linelist")
     parser.addini("evenkeel_args", "more arguments for 'evenkeel start'", type="args")
     parser.addini("evenkeel_services", f"other APIs to send to Evenkeel: {', '.join(_SERVICES)}", type="args")
+    parser.addini("evenkeel_advice", "print (the default), fail if there is a finding, or off")
+    parser.addini("evenkeel_accept", "the findings that the advice leaves out", type="args")
+    parser.addini("evenkeel_record", "a file for the record of the run, which 'evenkeel policy generate' reads")
 
 
 @pytest.hookimpl(hookwrapper=True, trylast=True)
@@ -65,6 +70,8 @@ def _start(config: pytest.Config) -> None:
     services = config.getini("evenkeel_services")
     if unknown := [name for name in services if name not in _SERVICES]:
         raise EvenkeelError(f"unknown service '{unknown[0]}' in evenkeel_services; use {', '.join(_SERVICES)}")
+    advice = config.stash[_ADVICE] = AdvicePlugin(config)
+    config.pluginmanager.register(advice)
     init = [config.rootpath / path for path in config.getini("evenkeel_init")]
     with warnings.catch_warnings(record=True) as caught:
         warnings.simplefilter("always", EvenkeelWarning)
@@ -113,22 +120,28 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
             terminalreporter.line(message)
 
 
+def _end_test(item: pytest.Item, *, has_failed: bool = False) -> Outcome:
+    outcome = _servers[item.config]._report_test(item.nodeid, has_failed=has_failed)
+    item.config.stash[_ADVICE].add(outcome.record)
+    return outcome
+
+
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any]:
     report = (yield).get_result()
     if report.failed and item.config in _servers:
-        messages, requests = _servers[item.config]._report_test(has_failed=True)
+        messages, requests, _record = _end_test(item, has_failed=True)
         for title, lines in (("Requests to Evenkeel", requests), ("Evenkeel warnings", messages)):
             if lines:
                 report.sections.append((title, "\n".join(lines)))
 
 
 @pytest.fixture(autouse=True)
-def _evenkeel_warnings(pytestconfig: pytest.Config) -> Generator[None]:
+def _evenkeel_warnings(request: pytest.FixtureRequest) -> Generator[None]:
     """Warns of the faults that a test has added in vain."""
     yield
-    if pytestconfig in _servers:
-        warn(_servers[pytestconfig]._report_test()[0])
+    if request.config in _servers:
+        warn(_end_test(request.node).warnings)
 
 
 @pytest.fixture(scope="session")

@@ -52,9 +52,7 @@ test('a sweep finds a counter that a retry increments twice', async () => {
       ExpressionAttributeValues: { ':one': { N: '1' } },
     });
   const check = async () => expect((await dynamodb.getItem(place)).Item.n.N).toBe('1');
-  await expect(connect().sweep(visit, { check })).rejects.toThrow(
-    /1 of 3 runs.*UpdateItem:places:1:error-after-write/s,
-  );
+  await expect(connect().sweep(visit, check)).rejects.toThrow(/1 of 3 runs.*UpdateItem:places:1:error-after-write/s);
   expect(await connect().sweep(visit, { check, skip: ['error-after-write'] })).toMatch('passed: 2 runs');
 });
 

@@ -4,11 +4,11 @@ const fs = require('node:fs');
 
 const FAILING = `
 const { DynamoDB } = require('@aws-sdk/client-dynamodb');
-test('passes', () => require('evenkeel').connect().fault('error', { table: 'plaecs' }));
+test('passes', () => require('evenkeel').connect().fault('error', { table: 'places', operation: 'Query' }));
 test('fails', async () => expect(await new DynamoDB({}).scan({ TableName: 'places' })).toBe(0));
 `;
 
-test('the runner prints warnings, and the requests of a failure', () => {
+test('the runner prints warnings, the requests of a failure, and the advice', () => {
   const runner = process.env.VITEST ? 'vitest' : 'jest';
   const directory = fs.mkdtempSync(`${require('node:os').tmpdir()}/evenkeel-nested-`);
   const variables = Object.entries(process.env).filter(([name]) => !/^(JEST|VITEST)/.test(name));
@@ -23,7 +23,9 @@ test('the runner prints warnings, and the requests of a failure', () => {
       env: { ...Object.fromEntries(variables), CI: 'true' },
     });
     const count = (text) => output.join('').split(text).length - 1;
-    expect(['replaced an earlier item', 'plaecs never struck', 'Scan places: OK'].map(count)).toEqual([1, 2, 2]);
+    expect(
+      ['replaced an earlier item', 'places never struck', 'Scan places: OK', 'Costliest tests'].map(count),
+    ).toEqual([1, 2, 2, 1]);
   } finally {
     fs.rmSync(directory, { recursive: true });
   }

@@ -3,11 +3,13 @@
 import os
 import subprocess
 import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
 
 import boto3
 import pytest
 from boto3.dynamodb.conditions import Key
-from evenkeel import EvenkeelWarning, start
+from evenkeel import EvenkeelError, EvenkeelWarning, start
 
 ORDERS = [{"customer": "ana", "id": str(number), "status": "open"} for number in range(3)]
 COUNTER = {
@@ -93,6 +95,71 @@ def test_sweep_finds_the_bug_and_passes_its_fix(evenkeel, orders, action, items,
     assert evenkeel.sweep(lambda: action(orders, is_fixed=True), check).startswith("Fault sweep passed")
 
 
+def test_crash_runs_need_a_check_for_failures(evenkeel, orders):
+    def place():
+        for order in ORDERS[:2]:
+            orders.put_item(Item=order)
+
+    def count():
+        return orders.scan()["Count"]
+
+    skip = ["error", "error-after-write", "throttle"]
+    with pytest.raises(AssertionError, match="PutItem:orders:2:crash"):
+        evenkeel.sweep(place, lambda: count() == 2, after_failure=lambda: count() != 1, skip=skip)
+    assert evenkeel.sweep(place, lambda: count() == 2, repeat=True, skip=skip) == "Fault sweep passed: 4 runs."
+
+
+@pytest.mark.filterwarnings("ignore:the race left out")
+def test_race_follows_a_thread_pool_and_a_lock(evenkeel, orders):
+    key = COUNTER["Key"]
+    lock = threading.Lock()
+
+    def read():
+        return orders.get_item(Key=key, ConsistentRead=True).get("Item", {"n": 0})["n"]
+
+    def increment():
+        pool.submit(orders.put_item, Item={**key, "n": read() + 1}).result()
+
+    def increment_alone():
+        with lock:
+            increment()
+
+    with ThreadPoolExecutor() as pool:
+        with pytest.raises(AssertionError, match="(?s)Action 1 .increment.*'only' to 1,2,1,2"):
+            evenkeel.race(increment, increment, lambda: read() == 2)
+        with pytest.raises(AssertionError, match="failed after 1 run"):
+            evenkeel.race(increment, increment, lambda: read() == 2, only="1,2,1,2")
+        assert evenkeel.race(increment_alone, increment_alone, lambda: read() == 2).startswith("Race passed")
+
+
+def test_finding_fails_the_run_until_it_is_accepted(tmp_path):
+    (tmp_path / "pytest.ini").write_text(
+        f"[pytest]\nevenkeel_init = {os.path.abspath('tables')}\nevenkeel_advice = fail\n"
+    )
+    (tmp_path / "test_a.py").write_text(
+        "import boto3\n"
+        "def test_a(evenkeel):\n"
+        "    places = boto3.resource('dynamodb', endpoint_url=evenkeel.endpoint).Table('places')\n"
+        "    for n in (1, 2):\n"
+        "        places.put_item(Item={'city': 'Porto', 'n': n})\n"
+        "        places.get_item(Key={'city': 'Porto'})\n"
+    )
+    failed = run_pytest(tmp_path)
+    assert (failed.returncode, failed.stdout.count("lost-update:places")) == (1, 1), failed.stdout
+    assert run_pytest(tmp_path, "-o", "evenkeel_accept=lost-update:places").returncode == 0
+
+
+def run_pytest(directory, *args):
+    return subprocess.run(
+        [sys.executable, "-m", "pytest", "-p", "evenkeel.pytest_plugin", *args],
+        cwd=directory,
+        env={**os.environ, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+
 def test_requests_show_their_faults_and_capacity(evenkeel, orders):
     fault = evenkeel.fault("error", count=1)
     orders.scan()
@@ -117,9 +184,11 @@ def test_each_access_key_saves_and_resets_its_own_database():
         assert (ours.scan()["Items"], theirs.scan()["Items"]) == ([{"city": "Porto"}], [{"city": "Braga"}])
 
 
-def test_fault_on_a_misspelt_table_gets_a_warning(evenkeel):
-    evenkeel.fault("error", table="plaecs")
-    with pytest.warns(EvenkeelWarning, match="plaecs never struck"):
+def test_fault_that_cannot_strike_is_reported(evenkeel):
+    with pytest.raises(EvenkeelError, match="'plaecs' not found"):
+        evenkeel.fault("error", table="plaecs")
+    evenkeel.fault("error", table="places")
+    with pytest.warns(EvenkeelWarning, match="places never struck"):
         evenkeel.clear_faults()
 
 
@@ -128,17 +197,10 @@ def test_runner_prints_warnings_and_the_requests_of_a_failure(tmp_path):
     (tmp_path / "places.csv").write_text("city\nPorto\nPorto\n")
     (tmp_path / "test_a.py").write_text(
         "import boto3\n"
-        "def test_a(evenkeel): evenkeel.fault('error', table='plaecs')\n"
+        "def test_a(evenkeel): evenkeel.fault('error', table='places')\n"
         "def test_b(evenkeel):\n"
         "    assert not boto3.client('dynamodb', endpoint_url=evenkeel.endpoint).scan(TableName='places')\n"
     )
-    output = subprocess.run(
-        [sys.executable, "-m", "pytest", "-p", "evenkeel.pytest_plugin"],
-        cwd=tmp_path,
-        env={**os.environ, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
-        capture_output=True,
-        text=True,
-        check=False,
-    ).stdout
-    for expected in ("replaced an earlier item", "plaecs never struck", "Scan places: OK, 1 read"):
+    output = run_pytest(tmp_path).stdout
+    for expected in ("replaced an earlier item", "places never struck", "Scan places: OK, 1 read", "Costliest tests"):
         assert output.count(expected) == 1, output

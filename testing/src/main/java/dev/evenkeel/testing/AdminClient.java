@@ -40,10 +40,11 @@ record AdminClient(URI endpoint, String database) {
     System.err.println("Evenkeel warning: " + warning);
   }
 
-  /// Returns the new `warnings`, and the `requests` of a test that has failed.
-  Json reportTest(boolean hasFailed) {
+  /// Returns the new `warnings`, the test's `record`, and its `requests` if it has failed.
+  Json reportTest(String name, boolean hasFailed) {
     try {
-      return send("test-report", "{\"Failed\":" + hasFailed + "}");
+      return send(
+          "test-report", "{\"Test\":" + Json.quoted(name) + ",\"Failed\":" + hasFailed + "}");
     } catch (IllegalStateException | UncheckedIOException e) {
       // A server without test controls has nothing to report, and a dead one has failed the test.
       return new Json(Map.of());

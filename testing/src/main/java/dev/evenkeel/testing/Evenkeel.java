@@ -71,6 +71,26 @@ public record Evenkeel(URI endpoint, String accessKey, String region) {
     return sweep.run(admin());
   }
 
+  /// Runs actions side by side, in every order of their requests that can make a difference.
+  /// Returns the report. No other test may use the server meanwhile.
+  ///
+  /// @throws AssertionError with the report, if a run fails
+  public String race(Race race) {
+    return race.run(admin());
+  }
+
+  /// Runs an action under the role that a template of `--init` gives a function.
+  ///
+  /// @throws IllegalStateException if the function has no usable role
+  public void asRole(String function, Runnable action) {
+    admin().call("role", "{\"Function\":" + Json.quoted(function) + "}");
+    try {
+      action.run();
+    } finally {
+      admin().call("role", "{}");
+    }
+  }
+
   /// A fault that the server has accepted.
   public static final class Injected {
     private final AdminClient admin;

@@ -130,7 +130,10 @@ public final class EvenkeelExtension
   }
 
   private static void report(Server server, ExtensionContext test) {
-    Json report = server.evenkeel().admin().reportTest(test.getExecutionException().isPresent());
+    String name = test.getRequiredTestClass().getSimpleName() + " > " + test.getDisplayName();
+    Json report =
+        server.evenkeel().admin().reportTest(name, test.getExecutionException().isPresent());
+    Stream.ofNullable(report.optionalText("record")).forEach(RunAdvice.of(test)::add);
     report
         .list("warnings", String.class)
         .forEach(each -> AdminClient.warn(test.getDisplayName() + ": " + each));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An object in one of the server's responses. This module has no dependencies, so that it cannot
@@ -24,6 +25,10 @@ record Json(Map<String, Object> members) {
       json.append(isPlain ? String.valueOf(each) : String.format("\\u%04x", (int) each));
     }
     return json.append('"').toString();
+  }
+
+  static String strings(Stream<String> texts) {
+    return texts.map(Json::quoted).collect(Collectors.joining(",", "[", "]"));
   }
 
   /// @param members the JSON of each member

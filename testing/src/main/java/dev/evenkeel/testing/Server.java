@@ -86,7 +86,7 @@ final class Server {
     }
     URI endpoint = URI.create(Files.readString(ready).strip());
     new AdminClient(endpoint, "")
-        .reportTest(false).list("warnings", String.class).stream()
+        .reportTest("", false).list("warnings", String.class).stream()
             .filter(SHOWN_WARNINGS::add)
             .forEach(AdminClient::warn);
     return new Server(process, directory, new Evenkeel(endpoint));

@@ -1,83 +1,69 @@
 package dev.evenkeel.testing;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
 /// A fault sweep for [Evenkeel#sweep], such as `Sweep.of(shop::order).check(this::verify)`.
 /// Immutable.
 public final class Sweep {
   private final Executable action;
-  private final Executable check;
+  private final Steps steps;
 
-  /// The JSON of each member of the request.
-  private final Map<String, String> members;
-
-  private Sweep(Executable action, Executable check, Map<String, String> members) {
+  private Sweep(Executable action, Steps steps) {
     this.action = action;
-    this.check = check;
-    this.members = members;
+    this.steps = steps;
   }
 
   /// @param action the code whose requests get faults
   public static Sweep of(Executable action) {
-    return new Sweep(action, () -> {}, Map.of());
+    return new Sweep(action, Steps.NONE.withStep("action", action));
   }
 
   /// Verifies the outcome of each run. These requests get no faults.
   public Sweep check(Executable assertions) {
-    return new Sweep(action, assertions, members);
+    return with(steps.withStep("check", assertions));
   }
 
-  /// Limits the runs with a fault. The default is 100.
+  /// Prepares each run, for example by resetting a mock.
+  public Sweep before(Executable preparation) {
+    return with(steps.withStep("before", preparation));
+  }
+
+  /// Limits the runs. To reach the limit is a failure. The default is 500.
   public Sweep maxRuns(int runs) {
-    return with("MaxRuns", Integer.toString(runs));
+    return with(steps.withMember("MaxRuns", Integer.toString(runs)));
   }
 
   /// Repeats one run of a report, such as `PutItem:orders:1:error`.
   public Sweep only(String run) {
-    return with("Only", Json.quoted(run));
+    return with(steps.withMember("Only", Json.quoted(run)));
+  }
+
+  /// Accepts the outcome of these runs of a report.
+  public Sweep accept(String... runs) {
+    return with(steps.withMember("Accept", Json.strings(Stream.of(runs))));
+  }
+
+  /// Adds runs with a crash, and verifies what must hold after it.
+  public Sweep afterFailure(Executable assertions) {
+    return with(steps.withStep("after-failure", assertions));
+  }
+
+  /// Adds runs in which the action is repeated after a crash, and must then pass the check.
+  public Sweep repeat() {
+    return with(steps.withStep("repeat", action));
   }
 
   /// Leaves out these kinds of fault.
   public Sweep skip(String... kinds) {
-    return with(
-        "Skip", Stream.of(kinds).map(Json::quoted).collect(Collectors.joining(",", "[", "]")));
+    return with(steps.withMember("Skip", Json.strings(Stream.of(kinds))));
   }
 
-  private Sweep with(String name, String json) {
-    Map<String, String> next = new LinkedHashMap<>(members);
-    next.put(name, json);
-    return new Sweep(action, check, next);
+  private Sweep with(Steps next) {
+    return new Sweep(action, next);
   }
 
   String run(AdminClient server) {
-    String id =
-        "{\"SweepId\":" + (long) server.call("sweep-start", Json.object(members)).number("id");
-    @Nullable Throwable cause = null;
-    while (true) {
-      String failure = "";
-      try {
-        action.execute();
-        server.call("sweep-check", id + "}");
-        check.execute();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException("interrupted during a sweep", e);
-      } catch (Throwable e) {
-        cause = cause == null ? e : cause;
-        failure = ",\"Error\":" + Json.quoted(e.toString());
-      }
-      Json step = server.call("sweep-continue", id + failure + "}");
-      if (step.isTrue("done")) {
-        if (!step.isTrue("passed")) {
-          throw new AssertionError(step.text("report"), cause);
-        }
-        return step.text("report");
-      }
-    }
+    return steps.run(server, _ -> () -> {});
   }
 }

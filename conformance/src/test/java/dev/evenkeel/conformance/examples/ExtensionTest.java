@@ -8,6 +8,7 @@ import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.testing.Evenkeel;
 import dev.evenkeel.testing.EvenkeelExtension;
 import dev.evenkeel.testing.Fault;
+import dev.evenkeel.testing.Race;
 import dev.evenkeel.testing.Request;
 import dev.evenkeel.testing.Sweep;
 import java.io.ByteArrayOutputStream;
@@ -23,13 +24,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -143,7 +147,25 @@ class ExtensionTest {
       assertThatExceptionOfType(AssertionError.class)
           .isThrownBy(() -> server.sweep(sweep))
           .withMessageContainingAll("1 of 3 runs", "é", "UpdateItem:places:1:error-after-write");
-      assertThat(server.sweep(sweep.skip("error-after-write").maxRuns(1))).contains("left out 1");
+      assertThat(
+              server.sweep(sweep.accept("UpdateItem:places:1:error-after-write").skip("throttle")))
+          .contains("passed: 1 run");
+
+      IntSupplier count = () -> client.scan(scan -> scan.tableName("places")).count();
+      Executable addOne =
+          () -> {
+            Map<String, AttributeValue> next =
+                Map.of("k", AttributeValue.fromS("n" + count.getAsInt()));
+            CompletableFuture.runAsync(
+                    () -> client.putItem(put -> put.tableName("places").item(next)),
+                    Race.inheriting(ForkJoinPool.commonPool()))
+                .join();
+          };
+      assertThatExceptionOfType(AssertionError.class)
+          .isThrownBy(() ->
+              server.race(
+                  Race.of(addOne, addOne).check(() -> assertThat(count.getAsInt()).isEqualTo(3))))
+          .withMessageContaining("'only' to 1,2,1,2");
     }
   }
 
@@ -156,7 +178,7 @@ class ExtensionTest {
 
     @RepeatedTest(2)
     void readsAMissingTable() {
-      FRESH.server().fault(Fault.of("error").onTable("plaecs"));
+      FRESH.server().fault(Fault.of("error").onTable("places"));
       try (DynamoDbClient client = client(FRESH.endpoint())) {
         client.scan(scan -> scan.tableName("missing"));
       }
@@ -175,7 +197,7 @@ class ExtensionTest {
     }
     assertThat(printed.toString(StandardCharsets.UTF_8))
         .containsOnlyOnce("uses Unused")
-        .contains("plaecs never struck", "Scan missing: ResourceNotFoundException");
+        .contains("places never struck", "Scan missing: ResourceNotFoundException");
   }
 
   @Test
