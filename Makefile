@@ -43,7 +43,7 @@ SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %.java %/release-check,$
 # The npm and Python packages, with their tests.
 EXAMPLES := conformance/src/test/applications/examples
 JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.js $(EXAMPLES)/vitest/*.js \
-  examples/shop/src examples/shop/test
+  examples/shop/src examples/shop/test examples/orders/src examples/orders/test
 # The console's files that are newer than its formatter. Prettier must not change the spaces in their HTML.
 CONSOLE := console/screenshots.js console/test/everyday.test.js console/test/honesty.test.js console/test/servers.js \
   $(addprefix server/src/main/resources/dev/evenkeel/frontend/console/, \
@@ -116,8 +116,9 @@ check-launchers: ## check the npm and Python packages with Prettier, ESLint, Typ
 	$(NPM_BIN)/eslint --config clients/npm/eslint.config.mjs --max-warnings 0 $(JAVASCRIPT)
 	$(NPM_BIN)/tsc --project clients/npm
 	npm --prefix examples/shop ci --prefer-offline --no-audit --no-fund
+	npm --prefix examples/orders ci --prefer-offline --no-audit --no-fund
 	$(NPM_BIN)/tsc --checkJs --strict --noEmit --skipLibCheck --module nodenext \
-	  --typeRoots clients/npm/node_modules/@types --types node examples/shop/src/shop.js
+	  --typeRoots clients/npm/node_modules/@types --types node examples/shop/src/shop.js examples/orders/src/*.js
 	ruff format --diff $(RUFF)
 	ruff check $(RUFF)
 	mypy --strict --cache-dir target/mypy $(PYTHON)

@@ -50,6 +50,15 @@ class ExamplesTest {
   @Tag("slow")
   @Tag("long")
   void shop() throws Exception {
+    testWithNode("shop");
+  }
+
+  @Test
+  void sweepsAndRacesFindEveryBugOfTheOrderService() throws Exception {
+    testWithNode("orders");
+  }
+
+  private void testWithNode(String example) throws Exception {
     tool()
         .require(
             "it needs Node.js 26",
@@ -62,11 +71,21 @@ class ExamplesTest {
             List.of(
                 "npm",
                 "--prefix",
-                Path.of("../examples/shop").toRealPath().toString(),
+                Path.of("..", "examples", example).toRealPath().toString(),
                 "install-ci-test",
                 "--prefer-offline",
                 "--no-audit"))
         .orFail();
+  }
+
+  @Test
+  void helperForGoSweepsAndRaces() throws Exception {
+    String module = EXAMPLES.resolve("go").toAbsolutePath().toString();
+    Tool tool = tool().with("GOTOOLCHAIN", "local").with("CGO_ENABLED", "0");
+    tool.require("it needs Go 1.26", RUN_TIMEOUT, List.of("go", "-C", module, "list"));
+    tool.run(RUN_TIMEOUT, List.of("bash", module + "/test.sh")).orFail();
+    assertThat(Files.readString(PAGE.resolveSibling("sweeps-from-other-languages.md")))
+        .contains(Files.readString(Path.of(module, "evenkeel_test.go")));
   }
 
   @Test

@@ -1,0 +1,3 @@
+module example/places
+
+go 1.26
