@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 /// The server's first database still authenticates every request, so a rejected one opens nothing.
 /// It also serves the requests that have no key of their own: unsigned ones, the console's, IAM's,
 /// and those with the credentials of IAM, whose policies belong to that database. Thread-safe.
+@SuppressWarnings("UndefinedEquals") // Each future stands for one opening, and equals only itself.
 final class IsolatedDatabases implements AutoCloseable {
   /// Names a database as `KEY/REGION` in an unsigned request. The launchers cannot sign.
   private static final String HEADER = "x-evenkeel-database";

@@ -45,7 +45,7 @@ final class Sweep {
   /// Whether the current run's action has begun.
   private volatile boolean hasBegun;
 
-  private volatile int runs;
+  private final AtomicInteger runs = new AtomicInteger();
 
   /// Guarded by `lock`.
   private @Nullable String error;
@@ -87,7 +87,7 @@ final class Sweep {
 
   /// Only the first run has no interference, and shows what the test costs.
   boolean isFirstRun() {
-    return runs == 1;
+    return runs.get() == 1;
   }
 
   Run run() {
@@ -96,7 +96,7 @@ final class Sweep {
 
   /// Call when the database has the sweep's starting state. Blocks.
   void beginRun() {
-    runs++;
+    runs.incrementAndGet();
     calls.clear();
     callCount.set(0);
     if (hasBefore) {

@@ -185,9 +185,10 @@ public final class TestSession {
       history.forget(call.tables());
     }
     TestObserver.Setting setting = new TestObserver.Setting(receiving, current.catalogue(), roles);
+    @Nullable Step step = call.step();
     if (isAdvised) {
       advisor.observe(test -> test.onResponse(setting, call, effects));
-    } else if (call.step() instanceof Step step && step.isOfApplication()) {
+    } else if (step != null && step.isOfApplication()) {
       // The code that handles a fault may need further permissions.
       advisor.observe(test -> test.addNeeds(setting, call, effects));
     }

@@ -1,6 +1,7 @@
 package dev.evenkeel.control.testing;
 
 import dev.evenkeel.data.model.ApiException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,7 +43,7 @@ record Trial(Target target, int position, TrialKind kind) {
     return new Trial(
         new Target(parts.group(1), parts.group(2)),
         Integer.parseInt(parts.group(3)),
-        TrialKind.values()[kind]);
+        List.of(TrialKind.values()).get(kind));
   }
 
   String name() {
