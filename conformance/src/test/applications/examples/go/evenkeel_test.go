@@ -79,7 +79,8 @@ func Sweep(ctx context.Context, options Members, steps map[string]Step, racers .
 			race(ctx, id["SweepId"], racers)
 			now, err = Control("sweep-check", id, nil)
 		} else {
-			now, err = Control("sweep-check", id, steps[now.Step](ctx))
+			step := steps[now.Step]
+			now, err = Control("sweep-check", id, step(ctx))
 		}
 	}
 	if err == nil && !now.Passed {

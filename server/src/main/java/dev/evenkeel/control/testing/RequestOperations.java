@@ -38,7 +38,7 @@ record RequestOperations(Supplier<TestSession> session, Catalogue catalogue) {
   private static final Member<String> TEST = REPORT.optional("Test", Shape.string());
   private static final Structure REPORT_INPUT = REPORT.build();
 
-  private static final Structure.Builder ADVICE = Structure.of("DescribeAdviceInput");
+  private static final Structure.Builder ADVICE = Structure.of("GetAdviceInput");
   private static final Member<List<String>> ACCEPT =
       ADVICE.optional("Accept", Shape.list(Shape.string()));
   private static final Member<Boolean> POLICY = ADVICE.optional("LeastPolicy", Shape.bool());
@@ -49,7 +49,7 @@ record RequestOperations(Supplier<TestSession> session, Catalogue catalogue) {
     return List.of(
         new JsonOperation("ListRequests", LIST_INPUT, this::list),
         new JsonOperation(REPORT_OUTCOME, REPORT_INPUT, this::report),
-        new JsonOperation("DescribeAdvice", ADVICE_INPUT, this::advise));
+        new JsonOperation("GetAdvice", ADVICE_INPUT, this::advise));
   }
 
   private JsonOut list(Members in, Permissions permissions) {

@@ -32,7 +32,7 @@ public final class TestSession {
   /// The operations that leave nothing behind for the next run of a sweep.
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "(Describe|List).*|(Check|Continue)Sweep|(Begin|End)Action|AddFault|ClearFaults|UseRole");
+          "(Describe|List).*|(Check|Continue)Sweep|(Begin|End)Action|AddFault|ClearFaults|UseRole|GetAdvice");
 
   static final String SWEEP_ENDED =
       "The sweep was ended by a reset, another sweep or the end of its test; a sweep needs the database to itself";

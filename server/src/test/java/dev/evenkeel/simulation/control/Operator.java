@@ -172,7 +172,7 @@ final class Operator {
             "CheckSweep",
             "BeginAction",
             "EndAction",
-            "DescribeAdvice",
+            "GetAdvice",
             "UseRole",
             "ContinueSweep")) {
       String body =

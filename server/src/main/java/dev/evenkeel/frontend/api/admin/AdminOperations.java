@@ -90,7 +90,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/sweep-continue", SERVICE + ".ContinueSweep"),
           Map.entry("/admin/v1/action-begin", SERVICE + ".BeginAction"),
           Map.entry("/admin/v1/action-end", SERVICE + ".EndAction"),
-          Map.entry("/admin/v1/advice", SERVICE + ".DescribeAdvice"),
+          Map.entry("/admin/v1/advice", SERVICE + ".GetAdvice"),
           Map.entry("/admin/v1/role", SERVICE + ".UseRole"),
           Map.entry("/admin/v1/close-shards", SERVICE + ".CloseShards"),
           Map.entry("/admin/v1/fault-clear", SERVICE + ".ClearFaults"),

@@ -55,7 +55,7 @@ public final class AdviceCommand extends ClientCommand {
   protected int run(DynamoClient client) throws ClientException, InterruptedException {
     Map<String, AttributeValue> response =
         client.call(
-            DynamoClient.ADMIN + "DescribeAdvice", JsonText.object("Accept", accepted).values());
+            DynamoClient.ADMIN + "GetAdvice", JsonText.object("Accept", accepted).values());
     return show(
         new Advice.Report(
             (int) Responses.number(response.get("findings")),

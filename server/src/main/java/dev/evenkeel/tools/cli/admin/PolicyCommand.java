@@ -77,7 +77,7 @@ public final class PolicyCommand {
               : JsonText.object("LeastPolicy", true, "Function", function);
       print(
           Responses.text(
-              client.call(DynamoClient.ADMIN + "DescribeAdvice", request.values()).get("policy")));
+              client.call(DynamoClient.ADMIN + "GetAdvice", request.values()).get("policy")));
       return ExitCodes.OK;
     }
   }
