@@ -54,8 +54,7 @@ public final class AdviceCommand extends ClientCommand {
   @Override
   protected int run(DynamoClient client) throws ClientException, InterruptedException {
     Map<String, AttributeValue> response =
-        client.call(
-            DynamoClient.ADMIN + "GetAdvice", JsonText.object("Accept", accepted).values());
+        client.call(DynamoClient.ADMIN + "GetAdvice", JsonText.object("Accept", accepted).values());
     return show(
         new Advice.Report(
             (int) Responses.number(response.get("findings")),
