@@ -113,9 +113,9 @@ test('shows the loss of a zone', { skip }, async () => {
 
 test('loads without a quorum, and says what it cannot know', { skip }, async () => {
   await kill(nodes[1]);
-  await verdict('Unknown');
+  await verdict('Catalogue unavailable');
   await page.reload();
-  await verdict('Unknown');
+  await verdict('Catalogue unavailable');
   await card('Alarms').getByText('Restart the unreachable nodes').first().waitFor({ timeout: 120_000 });
   await card('Server errors').getByText(/Errors [1-9]/).waitFor();
   await inspect(page, 'no-quorum');

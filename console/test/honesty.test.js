@@ -128,6 +128,33 @@ test('a key has the type of its final name', { skip }, async () => {
   assert.equal(await index.getByLabel('Type').inputValue(), 'S');
 });
 
+test('a new table gets no stray spaces or commas in its attribute names', { skip }, async () => {
+  await visit('');
+  await visit('new');
+  await page.getByLabel('Name', { exact: true }).fill('typed');
+  await page.getByLabel('Partition key').fill('id ');
+  await button('Add global index').click();
+  const index = page.getByRole('group', { name: 'Index 1 (global)' });
+  await index.getByLabel('Index name').fill('byKind');
+  await index.getByLabel('Partition key').fill('kind');
+  await index.getByLabel('Projection').selectOption('INCLUDE');
+  await index.getByLabel('Projected attributes').fill('name, price');
+  await page.locator('form').getByRole('button', { name: 'Create table' }).click();
+  await until(() => api('DescribeTable', { TableName: 'typed' }));
+
+  const { Table } = await api('DescribeTable', { TableName: 'typed' });
+  assert.equal(Table.KeySchema[0].AttributeName, 'id');
+  assert.deepEqual(Table.GlobalSecondaryIndexes[0].Projection.NonKeyAttributes, ['name', 'price']);
+});
+
+test('a throttled read says so, and can be stopped', { skip }, async () => {
+  await fault('throttle', { TableName: 'orders' });
+  await visit('table/orders/items');
+  await status('Throttled, and retrying');
+  await button('Stop').click();
+  await button('Stop').waitFor({ state: 'detached' });
+});
+
 test('a paused stream shows each record once', { skip }, async () => {
   await createTable(endpoint, 'events', { StreamSpecification: { StreamEnabled: true, StreamViewType: 'KEYS_ONLY' } });
   await visit('table/events/stream');

@@ -211,8 +211,12 @@ export async function listAll(operation, body, from, to, list, signal) {
 
 const THROTTLES = ['ProvisionedThroughputExceededException', 'ThrottlingException'];
 
-/** Retries a request for as long as it is throttled. @template T @param {() => Promise<T>} request */
-export async function patiently(request) {
+/**
+ * Retries a request for as long as it is throttled.
+ *
+ * @template T @param {() => Promise<T>} request @param {() => void} [onThrottled]
+ */
+export async function patiently(request, onThrottled) {
   for (let delayMillis = 50; ; delayMillis = Math.min(2 * delayMillis, 2000)) {
     try {
       return await request();
@@ -220,6 +224,7 @@ export async function patiently(request) {
       if (!(error instanceof ServiceError) || !THROTTLES.includes(error.type)) {
         throw error;
       }
+      onThrottled?.();
       await new Promise((resume) => setTimeout(resume, delayMillis));
     }
   }

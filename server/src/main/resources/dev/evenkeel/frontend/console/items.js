@@ -101,6 +101,9 @@ export function Items({ schema, may, query, onChanged }) {
         <${Reading} page=${page} busy=${reading.busy} />
         ${reading.busy && html`<button type="button" onClick=${reading.stop}>Stop</button>`}
       </div>`}
+    ${page && !reading.busy && items.length === 0 && page.scanned > 0 && html`<p class="muted">The filters match none of
+      these items. Check the spelling, case and spaces of each name, and the type of each value${
+        search.index && '. An index has only the attributes that it projects'}.</p>`}
     ${!page && reading.busy && html`<p class="muted" role="status">Reading…</p>`}
     ${dialog?.columns && html`<${Columns} all=${columnsOf(schema.keys, items)} keys=${schema.keys}
       layout=${layout} onLayout=${setLayout} onClose=${() => setDialog(undefined)} />`}
@@ -193,7 +196,7 @@ function Columns({ all, keys, layout, onLayout, onClose }) {
 /** @param {{ page: Page, busy: boolean }} props */
 function Reading({ page, busy }) {
   const read = page.scanned > page.items.length ? ` of ${page.scanned.toLocaleString('en')} scanned` : '';
-  return html`<span class="muted" role="status">${busy ? 'Reading… ' : ''}${
+  return html`<span class="muted" role="status">${busy && (page.isThrottled ? 'Throttled, and retrying… ' : 'Reading… ')}${
     count(page.items.length, 'item')}${read} · ${count(page.capacity, 'RCU')}${
     page.next || busy ? '' : ' · end of results'}</span>`;
 }

@@ -15,6 +15,7 @@ import { pick, positionKeys, sourceOf } from './schema.js';
  * @property {Item | undefined} next start key of the next page; undefined on the last page
  * @property {number} scanned number of items read before filtering
  * @property {number} capacity consumed read capacity units
+ * @property {boolean} [isThrottled] whether the next request is waiting for capacity
  */
 
 /** The approximate size limit of a page, in characters, because a single item can be 400 KB. */
@@ -27,7 +28,7 @@ const CHARS_MAX = 8_000_000;
  * @param {number} options.size number of items in a full page
  * @param {Item} [options.after] exclusive start key
  * @param {AbortSignal} [options.signal]
- * @param {(page: Page) => void} [options.progress] called after each response
+ * @param {(page: Page) => void} [options.progress] called after each response, and after each throttle
  * @returns {Promise<Page>}
  */
 export async function readPage(schema, request, { size, after, signal, progress }) {
@@ -44,7 +45,8 @@ export async function readPage(schema, request, { size, after, signal, progress 
     if (!body.FilterExpression) {
       body.Limit = size - page.items.length;
     }
-    const answer = await patiently(() => call(request.operation, body, signal));
+    const answer = await patiently(() => call(request.operation, body, signal),
+      () => signal?.aborted || progress?.({ ...page, isThrottled: true }));
     page.scanned += answer.ScannedCount;
     page.capacity += answer.ConsumedCapacity?.CapacityUnits ?? 0;
     page.next = answer.LastEvaluatedKey;

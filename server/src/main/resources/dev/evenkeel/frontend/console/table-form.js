@@ -12,9 +12,12 @@ export const KEY_TYPES = { S: 'String', N: 'Number', B: 'Binary' };
 /** @typedef {import('./capacity.js').Units} Units */
 /** @typedef {{ name: string, type: string, ownType?: string }} Key `ownType` applies unless another key has the name */
 
+/** A space around a name is a typing error that cannot be corrected later. @param {Key} key @returns {Key} */
+const trimmed = (key) => ({ ...key, name: key.name.trim() });
+
 /** Builds the key schema and attribute definitions of a table or index. @param {Key} hash @param {Key} range */
 export function keyMembers(hash, range) {
-  const keys = [hash, range].filter((key) => key.name !== '');
+  const keys = [hash, range].map(trimmed).filter((key) => key.name !== '');
   return {
     KeySchema: keys.map((key, at) => ({ AttributeName: key.name, KeyType: at === 0 ? 'HASH' : 'RANGE' })),
     AttributeDefinitions: keys.map((key) => ({ AttributeName: key.name, AttributeType: key.type })),
@@ -53,7 +56,7 @@ const PROJECTIONS = { ALL: 'All attributes', KEYS_ONLY: 'Keys only', INCLUDE: 'K
 
 /** @param {Draft} draft @returns {Key[]} of the table and all its indexes */
 const keysOf = ({ hash, range, indexes }) =>
-  [hash, range, ...indexes.flatMap((index) => [index.hash, index.range])].filter((key) => key.name !== '');
+  [hash, range, ...indexes.flatMap((index) => [index.hash, index.range])].map(trimmed).filter((key) => key.name !== '');
 
 /** Builds the CreateTable request. @param {Draft} draft */
 function requestOf(draft) {
@@ -72,7 +75,7 @@ function requestOf(draft) {
       IndexName: index.name,
       KeySchema: keyMembers(isLocal ? draft.hash : index.hash, index.range).KeySchema,
       Projection: { ProjectionType: index.projection,
-        NonKeyAttributes: index.projection === 'INCLUDE' ? index.included.split('\n').filter(Boolean) : undefined },
+        NonKeyAttributes: index.projection === 'INCLUDE' ? index.included.split(/[\n,]/).map((name) => name.trim()).filter(Boolean) : undefined },
       ...(!isLocal && capacity(index.units)),
     }));
     return all.length > 0 ? all : undefined;
@@ -139,7 +142,7 @@ function IndexInputs({ draft, at, onChange, onRemove }) {
       return { ...typed, ownType: typed.type };
     }
     const ownType = before.ownType ?? NO_KEY.type;
-    return { name: typed.name, ownType, type: keysOf(draft).find(({ name }) => name === typed.name)?.type ?? ownType };
+    return { name: typed.name, ownType, type: keysOf(draft).find(({ name }) => name === typed.name.trim())?.type ?? ownType };
   };
   /** @param {'hash' | 'range'} member @param {string} label */
   const key = (member, label) => html`<${KeyInput} label=${label} value=${index[member]}

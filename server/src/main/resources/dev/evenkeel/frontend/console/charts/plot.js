@@ -93,7 +93,7 @@ function gaps({ from, to, step, samples }) {
 /** Lists the events that the plots mark, latest first. @param {{ series: Series }} props */
 export function Events({ series }) {
   const events = series.events.filter((event) => event.millis >= series.from).reverse();
-  return events.length === 0 ? html`<p class="muted">No events in this period.</p>`
+  return events.length === 0 ? html`<p class="muted">No events are recorded for this period. A restart of all nodes loses them.</p>`
     : html`<ol class="events" tabindex="0" aria-label="Events, latest first">${events.map((event) => html`<li>
       <span class="event ${event.kind}" aria-hidden="true">${SYMBOLS[event.kind]}</span>
       <time class="muted">${clock(event.millis)}</time><${Message} text=${event.message} /></li>`)}</ol>`;

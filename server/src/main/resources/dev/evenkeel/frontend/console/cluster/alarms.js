@@ -22,11 +22,19 @@ const silence = (alarm) => ({
   perform: ({ seconds, reason }) => admin('SilenceAlarm', { Alarm: alarm.id, Seconds: Number(seconds), Reason: reason }),
 });
 
+/** @param {any} active a silence @returns {import('../action.js').Plan} */
+const endSilence = (active) => ({
+  title: `End the silence of ${active.alarm}`,
+  verb: 'End silence',
+  dryRun: async () => `notifications are sent again for ${active.alarm}`,
+  perform: () => admin('SilenceAlarm', { Alarm: active.alarm, Seconds: 0 }),
+});
+
 /** @param {{ may: import('../permissions.js').May }} props */
 export function Alarms({ may }) {
   const polled = usePoll((signal) => admin('ListAlarms', {}, signal), 5000, []);
   const [action, dialog] = useActions(polled.refresh);
-  return html`<${Card} title="Alarms">${whenKnown(polled, ({ evaluated, alarms }) => {
+  return html`<${Card} title="Alarms">${whenKnown(polled, ({ evaluated, alarms, silences }) => {
     const firing = alarms.filter((/** @type {any} */ alarm) => alarm.state === 'firing');
     return html`
       ${!evaluated && html`<p class="not-known">No node is evaluating the alarm rules yet, so alarms may be missing.</p>`}
@@ -40,6 +48,8 @@ export function Alarms({ may }) {
           ${alarm.silenced ? html`<${Badge} tone="unknown">Silenced</${Badge}>` : may('SilenceAlarm') && action('Silence', silence(alarm))}
         </li>`)}</ul>
         <p class="remedy"><strong>What to do: </strong><${Message} text=${REMEDIES[name] ?? 'See the manual.'} /></p>
-      </article>`)}`;
+      </article>`)}
+      ${silences.map((/** @type {any} */ each) => html`<p key=${each.alarm}><code>${each.alarm}</code> is silenced until ${
+        moment(each.until)}${each.reason && `: ${each.reason}`} ${may('SilenceAlarm') && action('End silence', endSilence(each))}</p>`)}`;
   })}${dialog}</${Card}>`;
 }

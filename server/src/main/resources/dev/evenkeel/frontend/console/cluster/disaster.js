@@ -18,12 +18,12 @@ const UNBOUNDED = {
 export function DisasterLoss({ status }) {
   return html`<${Card} title="Loss in a disaster" note="if all nodes were lost now">${whenKnown(
     status,
-    ({ disaster }) => {
+    ({ state, disaster }) => {
       const [figure, explanation] = UNBOUNDED[disaster.loss] ?? [
         `At most ${duration(disaster.lossSeconds)}`,
         'The archive has every earlier write.',
       ];
-      return html`<p class="figure">${figure} ${disaster.archiveImpaired && html`<${Badge} tone="warn">Archive impaired</${Badge}>`}</p>
+      return html`<p class="figure">${figure} ${state !== 'unknown' && disaster.archiveImpaired && html`<${Badge} tone="warn">Archive impaired</${Badge}>`}</p>
       <p class="muted"><${Message} text=${explanation} /></p>`;
     },
   )}</${Card}>`;

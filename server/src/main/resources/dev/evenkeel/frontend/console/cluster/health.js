@@ -7,7 +7,8 @@ import { whenKnown } from '../poll.js';
 /** @typedef {import('../poll.js').Polled} Polled */
 
 /** The label and the tone of each state of `/status`. @type {Record<string, string[]>} */
-const STATES = { 'sound': ['Healthy', 'good'], 'at risk': ['At risk', 'warn'], 'failing': ['Failing', 'bad'] };
+const STATES = { 'sound': ['Healthy', 'good'], 'at risk': ['At risk', 'warn'], 'failing': ['Failing', 'bad'],
+  'unknown': ['Catalogue unavailable', 'bad'] };
 
 /** @type {Record<string, string>} */
 const TOLERANCES = {
@@ -49,14 +50,16 @@ export function HealthBadge({ status }) {
 /** @param {{ status: Polled }} props */
 export function Health({ status }) {
   const [label, tone] = stateOf(status);
+  // An outage must not be folded away.
+  const shown = tone === 'bad' ? Infinity : SHOWN;
   return html`<section class="card verdict ${tone}" aria-label="Health">
     <header><h2>Health</h2></header>
     ${whenKnown(status, ({ state, tolerates, problems, encryption }) => html`
       <p class="figure" role="status">${label}</p>
       ${state === 'sound' && html`<p class="muted">${TOLERANCES[tolerates]}</p>`}
       ${encryption?.warning && list([encryption.warning])}
-      ${problems.length > 0 && list(problems.slice(0, SHOWN))}
-      ${problems.length > SHOWN && html`<details><summary>${problems.length - SHOWN} more</summary>${
-        list(problems.slice(SHOWN))}</details>`}`)}
+      ${problems.length > 0 && list(problems.slice(0, shown))}
+      ${problems.length > shown && html`<details><summary>${problems.length - shown} more</summary>${
+        list(problems.slice(shown))}</details>`}`)}
   </section>`;
 }

@@ -20,13 +20,15 @@ const time = (micros) => `${amount(micros / 1000)} ms`;
 export function SlowRequests() {
   const [seconds, setSeconds] = useState('900');
   const [id, setId] = useState('');
+  const [table, setTable] = useState('');
   const [chosen, choose] = useState(/** @type {any} */ (undefined));
-  const filter = id.trim() ? { RequestId: id.trim() } : { SinceSeconds: Number(seconds) };
+  const filter = id.trim() ? { RequestId: id.trim() } : { SinceSeconds: Number(seconds), TableName: table.trim() || undefined };
   const polled = usePoll((signal) => admin('DescribeSlowRequests', { ...filter, Limit: LISTED_MAX }, signal), 5000, [filter]);
   return html`
     <header class="title"><h1>Slow requests</h1></header>
     <div class="inputs">
       <${Choice} label="Period" options=${PERIODS} value=${seconds} onChange=${setSeconds} />
+      <${Input} label="Table name" required=${false} value=${table} onChange=${setTable} />
       <${Input} label="Request ID or trace ID" required=${false} maxlength="64" value=${id} onChange=${setId} />
     </div>
     ${whenKnown(polled, ({ thresholdMillis, causes, requests, missing }) => html`
@@ -34,7 +36,7 @@ export function SlowRequests() {
         ${' '}because they are unreachable: ${missing.join(', ')}.</p>`}
       <${Card} title="Causes">
         <${Table} label="Causes" headings=${['Cause', '#Requests', '#Longest']}
-          empty=${`No matching request failed, was throttled or took ${thresholdMillis} ms.`}
+          empty=${`No matching request is recorded as failed, throttled or slower than ${thresholdMillis} ms. A process loses its records when it restarts.`}
           rows=${causes.map((/** @type {any} */ each) =>
             [html`<span class="wrap"><${Message} text=${each.message} /></span>`, amount(each.requests), time(each.longestMicros)])} />
       </${Card}>

@@ -17,7 +17,12 @@ const create = ({ TableName, TableSizeBytes }) => ({
   verb: 'Create backup',
   values: { name: moment(Date.now()).replaceAll(/[ :]/g, '-') },
   form: (field) => html`<${Input} label="Backup name" ...${field('name')} />`,
-  dryRun: async () => `about ${size(TableSizeBytes)} of items are copied to the archive`,
+  dryRun: async ({ name }) => {
+    if (!/^[\w.-]{3,255}$/.test(name)) {
+      throw new Error('A backup name has 3 to 255 letters, digits, dots, hyphens or underscores.');
+    }
+    return `about ${size(TableSizeBytes)} of items are copied to the archive`;
+  },
   perform: ({ name }) => call('CreateBackup', { TableName, BackupName: name }),
 });
 

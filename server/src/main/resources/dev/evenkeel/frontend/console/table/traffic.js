@@ -60,7 +60,7 @@ export function Traffic({ schema, query }) {
       </div>`)}
     <div class="halves">
       <${Card} title="Throttles">${whenKnown(traffic, (series) => html`<${Throttles} series=${series} />`)}</${Card}>
-      <${Card} title="Hot keys" note="partition keys of the table, sampled">${whenKnown(hot, ({ Keys }) => html`<${Table} label="Hot keys"
+      <${Card} title="Hot keys" note="sampled from recent requests, whatever the period">${whenKnown(hot, ({ Keys }) => html`<${Table} label="Hot keys"
         empty="No recent requests." headings=${['Key', '#Requests', '#Throttled']} rows=${Keys.slice(0, HOT_KEYS).map((/** @type {any} */ usage) =>
           [html`<span class="wrap">${usage.key}</span>`, amount(usage.requests), amount(usage.throttled)])} />`)}</${Card}>
     </div>`;
