@@ -25,6 +25,6 @@ public record TriggerOptions(
           ServiceTransport.NONE);
 
   public TriggerOptions with(FunctionTransport other) {
-    return new TriggerOptions(other, timeout, concurrency, fingerprint, kinesis, queues);
+    return new TriggerOptions(other, timeout, concurrency, kinesis, queues);
   }
 }
