@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 /// Describes to the operator what a recovery keeps and loses.
 ///
 /// @param all starts with the catalogue
-record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all) {
+/// @param isSecond whether another recovery keeps the survivors from starting
+record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all, boolean isSecond) {
   private static final int NAMES_MAX = 20;
 
   List<String> summary(Recovery.Effects effects) {
@@ -24,7 +25,8 @@ record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all) {
             + ".");
     if (all.stream().allMatch(table -> table.partitions().isComplete())) {
       lines.add(
-          "Every group still has a quorum. If the surviving nodes can start, they need no recovery.");
+          "Every group still has a quorum."
+              + (isSecond ? "" : " Start the surviving nodes instead, unless that has failed."));
     } else {
       lines.add(
           "If those nodes are only cut off from this one, stop here: they may have later writes.");

@@ -168,9 +168,9 @@ public record Recovery(
     settlement.run();
     all.addFirst(new TableSalvage.Salvaged("(transaction ledger)", ledger));
     all.addFirst(new TableSalvage.Salvaged("(catalogue)", ofSystem));
-    PlanText text = new PlanText(work.survivors(), all);
-    work.notes().addAll(text.losses());
     boolean isSecond = reports.sources().stream().anyMatch(each -> each.isContested);
+    PlanText text = new PlanText(work.survivors(), all, isSecond);
+    work.notes().addAll(text.losses());
     noteEpoch(system, isSecond, ofSystem.isComplete(), work.notes());
 
     List<List<String>> rows = text.rows();
@@ -261,7 +261,7 @@ public record Recovery(
     @Nullable ArchivedCopies copies = work.archive();
     if (copies != null && copies.newestMicros() > 0) {
       notes.add(
-          "The archive was last written at "
+          "The archive was still being written at "
               + PlanText.time(copies.newestMicros())
               + ". A new timeline starts, and the old one stays.");
     } else if (archive == null) {
@@ -299,7 +299,7 @@ public record Recovery(
     if (isSecond) {
       notes.add(
           "WARNING: this replaces the cluster of another recovery, WITHOUT the writes that it has"
-              + " accepted. Rescue those with 'evenkeel dump', and start its nodes only with empty directories.");
+              + " accepted, unless another region has them. Rescue those with 'evenkeel dump', and start its nodes only with empty directories.");
     }
     List<String> global =
         Catalogue.open(system).tables().stream()

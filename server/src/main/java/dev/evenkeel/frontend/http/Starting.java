@@ -37,7 +37,7 @@ public record Starting(
     Function<Supplier<String>, Dispatcher> operations)
     implements NodeState {
   public static final String REASON = "the node is starting or waiting for a quorum";
-  private static final String MESSAGE = REASON + "; retry later";
+  private static final String MESSAGE = REASON + "; retry, and run 'evenkeel status' if this lasts";
   private static final ApiException.Kind ERROR = ApiException.Kind.SERVICE_UNAVAILABLE;
 
   Backend backend(String region, Telemetry telemetry, Clock clock) {

@@ -116,7 +116,8 @@ final class Exchanges {
       return new Result(
           peer,
           response instanceof PeerMessage.Absent ? response : new PeerMessage.Absent(false),
-          peer.region() + " does not have the replica",
+          peer.region()
+              + " does not have the replica; if it was recovered or put back, run 'evenkeel replicas rejoin' there",
           0);
     } catch (IOException | ApiException e) {
       return new Result(peer, null, String.valueOf(e.getMessage()), 0);
