@@ -102,7 +102,7 @@ public final class ForkCommand implements Callable<Integer> {
         .println(
             switch (way) {
               case PUT_BACK ->
-                  "It takes the place of the original. If the original is to go on, pass --clone. If it has only moved, pass --moved.";
+                  "It takes the place of the original. If the original is to continue, pass --clone. If it has only moved, pass --moved.";
               case CLONE -> "It runs beside the original.";
               case MOVED -> "It continues as the original.";
             });
