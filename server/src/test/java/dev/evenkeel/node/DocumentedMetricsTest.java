@@ -54,7 +54,14 @@ class DocumentedMetricsTest {
           "evenkeel_trigger_lag_seconds");
 
   private static final Set<String> OF_PYTEST_PLUGIN =
-      Set.of("evenkeel_args", "evenkeel_init", "evenkeel_server", "evenkeel_services");
+      Set.of(
+          "evenkeel_accept",
+          "evenkeel_advice",
+          "evenkeel_record",
+          "evenkeel_args",
+          "evenkeel_init",
+          "evenkeel_server",
+          "evenkeel_services");
 
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 

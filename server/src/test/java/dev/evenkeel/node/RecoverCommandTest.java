@@ -9,10 +9,12 @@ import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.directory.DataDirectory;
-import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.FileObjectStore;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.runtime.ReservedPort;
+import dev.evenkeel.replication.storagenode.KnownStarts;
+import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.service.archive.FencedArchive;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
@@ -147,9 +149,10 @@ class RecoverCommandTest {
     start().close();
     try (ServerSocket port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       String nodes = self + ",2=b@127.0.0.1:" + port.getLocalPort();
-      Path marker = Files.writeString(data.resolve(PendingRestore.NAME), "");
+      long identity = NodeFile.identity(RealEnvironment.diskAt(data));
+      Path marker = Files.writeString(data.resolve(KnownStarts.staleName(identity)), "");
       assertThat(run(nodes, "unblock", "--yes")).contains("node 2 is running", "--stopped 2");
-      assertThat(run(nodes, "unblock", "--stopped", "2")).contains("Nothing was changed");
+      assertThat(run(nodes, "unblock", "--stopped", "2")).contains("LOSES", "Nothing was changed");
       assertThat(marker).exists();
       assertThat(run(nodes, "unblock", "--stopped", "2", "--yes")).contains("is unblocked");
 

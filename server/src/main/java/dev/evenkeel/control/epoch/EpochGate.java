@@ -52,8 +52,16 @@ public final class EpochGate {
   }
 
   /// Returns once the cluster is not a copy, or the operator has let it continue.
-  public void pass() throws IOException {
-    repeat(this::tryToPass);
+  ///
+  /// @param refresh reads again what a long wait may have outdated
+  public void pass(Runnable refresh) throws IOException {
+    repeat(() -> {
+      String reason = tryToPass();
+      if (reason.isEmpty()) {
+        refresh.run();
+      }
+      return reason;
+    });
     if (directory != null) {
       for (String name : List.of(ForkNotice.REQUEST_FILE, ForkNotice.FILE)) {
         if (directory.exists(name)) {

@@ -101,12 +101,11 @@ public final class Unblocking {
           throw new IOException(
               "another recovery has taken place, which cannot be undone. To continue with these nodes"
                   + " instead, stop all nodes and run 'evenkeel recover' on them");
-      case RECOVERING -> {
-        yield new Step(
-            "The recovery is cancelled on this node. Delete its report on all survivors, and confirm no plan that uses it."
-                + checkUnconfirmed(),
-            removal);
-      }
+      case RECOVERING ->
+          new Step(
+              "The recovery is cancelled on this node. Delete its report on all survivors, and confirm no plan that uses it."
+                  + checkUnconfirmed(),
+              removal);
       case OLD_COPY -> {
         ports.requireStoppedExcept(
             self,

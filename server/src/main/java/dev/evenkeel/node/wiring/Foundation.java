@@ -120,10 +120,10 @@ final class Foundation {
                 transfers,
                 archive != null && archive.log().archivesAll() ? archive.objects() : null,
                 isMultiProcess));
-    passed.pass();
-    // The wait may have been long, and may have ended with a new timeline.
-    catalogue.refresh();
-    startupState.archiveRecords().refresh();
+    passed.pass(() -> {
+      catalogue.refresh();
+      startupState.archiveRecords().refresh();
+    });
     return passed;
   }
 

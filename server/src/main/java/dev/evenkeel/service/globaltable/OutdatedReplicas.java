@@ -107,9 +107,9 @@ public final class OutdatedReplicas {
     region.refresher().catchUp();
     @Nullable Table table = region.catalogue().find(name);
     boolean isReplaced =
-        table == null || table.status() == Table.Status.DELETING
+        (table == null || table.status() == Table.Status.DELETING)
             ? rejoins.has(name)
-            : table.global() != null && table.global().isCreating();
+            : (table.global() != null && table.global().isCreating());
     return isReplaced ? null : requireOutdated(region.catalogue().named(name));
   }
 

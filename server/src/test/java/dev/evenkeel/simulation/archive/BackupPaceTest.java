@@ -92,10 +92,11 @@ class BackupPaceTest {
     return calls.simulator.nowNanos() - from;
   }
 
-  /// Rewrites existing items, so the table does not change.
+  /// Rewrites existing items, so the table does not change. A job that starts takes a pause of 200
+  /// ms between requests for an idle server.
   private void keepWriting() {
     send("first");
-    calls.simulator.after(SECOND / 2, "write", this::keepWriting);
+    calls.simulator.after(SECOND / 10, "write", this::keepWriting);
   }
 
   /// Writes ten items without waiting for the responses.

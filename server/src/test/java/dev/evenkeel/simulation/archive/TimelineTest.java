@@ -3,7 +3,9 @@ package dev.evenkeel.simulation.archive;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.SimulatedFork;
 import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +28,8 @@ class TimelineTest {
     copy.calls.sleep(
         original.calls.simulator.nowNanos() - copy.calls.simulator.nowNanos() + SECOND);
     copy.archive.isUnreachable = false;
-    copy.start();
+    copy.calls.region.nodes().forEach(node -> node.resume(false));
+    SimulatedFork.runOnceStopped(copy.calls, ForkNotice.Way.PUT_BACK);
   }
 
   @Test
@@ -51,13 +54,12 @@ class TimelineTest {
     copy.put("kept", 80);
 
     copy.assertRestoresLatest("restored");
-    copy.awaitStatus("history that this cluster did not write");
     assertThat(
             copy.calls
                 .once("RestoreTableToPointInTime", Calls.asOf("tab", "undone", undone))
                 .error())
         .isEqualTo("InvalidRestoreTimeException");
-    assertThat(copy.faults("timeline")).isEqualTo(1);
+    assertThat(copy.calls.ok("DescribeArchive", "{}").body()).doesNotContain(timeline);
     assertThat(copy.faults("mismatch")).isZero();
     assertThat(copy.verify()).contains("\"findings\":[]");
     Calls other = Calls.start(2, 3, 2, region -> region.archiveAll(copy.archive.objects));
@@ -87,7 +89,6 @@ class TimelineTest {
     startCopy();
     copy.put("kept", 80);
 
-    assertThat(copy.faults("timeline")).isEqualTo(1);
     assertThat(copy.verify()).contains("clock was set back").doesNotContain("deleted table");
   }
 
@@ -109,7 +110,7 @@ class TimelineTest {
   }
 
   @Test
-  void copyOfARunningClusterNoticesTheLaterEntries() {
+  void copyOfARunningClusterStopsAtTheLaterEntries() {
     copy.stop();
     original.put("abandoned", 50);
     original.stop();
@@ -119,7 +120,6 @@ class TimelineTest {
     startCopy();
     copy.put("kept", 80);
 
-    copy.awaitStatus("history that this cluster did not write");
     copy.assertRestoresLatest("restored");
   }
 

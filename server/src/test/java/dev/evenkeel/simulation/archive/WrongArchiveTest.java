@@ -3,9 +3,11 @@ package dev.evenkeel.simulation.archive;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.ForkNotice;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.SimulatedFork;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
@@ -50,7 +52,8 @@ class WrongArchiveTest {
   private void restartAllAtOnce(String setting, ObjectStore archive) {
     region.stop();
     processes().forEach(node -> node.guards().useArchive(setting, archive));
-    region.start();
+    processes().forEach(node -> node.resume(false));
+    SimulatedFork.run(calls(), ForkNotice.Way.MOVED);
   }
 
   /// Makes a node the system leader and the leader of the table, and writes items.

@@ -239,6 +239,14 @@ public class QuorumRecoveryTest {
     run.checkNothingIsLost();
     run.calls.region.network().isolate(1);
     run.bringBackLostNodes();
+  }
+
+  @Test
+  void nodesThatHaveNotMetARecoveryCannotReplaceIt() {
+    LostQuorum run = new LostQuorum(8, 3);
+    run.write(1);
+    run.recover(true, 1);
+    run.checkNothingIsLost();
     assertThatThrownBy(() -> run.recover(true, 2, 3))
         .rootCause()
         .hasMessageContaining("already been recovered");
