@@ -52,10 +52,10 @@ enum TrialKind {
       "An eventually consistent read can miss a recent write. Use the values that you wrote, or set ConsistentRead."),
   EARLIER_INDEX_LAG(
       FaultKind.INDEX_LAG,
-      "The global secondary index missed what the test wrote before the action. Read the table with ConsistentRead, or use a condition. If that data is old in production, call save() after you write it."),
+      "The global secondary index missed what the test wrote before the action. Read the table with ConsistentRead, or use a condition. If that data is old in production, load it with --init, or accept this run."),
   EARLIER_STALE_READ(
       FaultKind.STALE_READ,
-      "An eventually consistent read missed what the test wrote before the action. Set ConsistentRead, or use a condition. If that data is old in production, call save() after you write it."),
+      "An eventually consistent read missed what the test wrote before the action. Set ConsistentRead, or use a condition. If that data is old in production, load it with --init, or accept this run."),
   CONFLICT(
       FaultKind.CONFLICT,
       "Another transaction was using the item. The SDK may not retry a conflict, so retry it yourself."),

@@ -89,7 +89,8 @@ public final class Advice {
     });
     int count = parts.size();
     if (count > 0) {
-      parts.add("If a finding is intended, add its name to the option 'accept'.");
+      parts.add(
+          "If a finding is intended, add its name to the plugin's option 'accept' (in pytest, evenkeel_accept).");
     }
     if (!costs.isEmpty()) {
       parts.add(
