@@ -101,9 +101,7 @@ export function Items({ schema, may, query, onChanged }) {
         <${Reading} page=${page} busy=${reading.busy} />
         ${reading.busy && html`<button type="button" onClick=${reading.stop}>Stop</button>`}
       </div>`}
-    ${page && !reading.busy && items.length === 0 && page.scanned > 0 && html`<p class="muted">The filters match none of
-      these items. Check the spelling, case and spaces of each name, and the type of each value${
-        search.index && '. An index has only the attributes that it projects'}.</p>`}
+    <${NoMatch} page=${page} busy=${reading.busy} index=${search.index} />
     ${!page && reading.busy && html`<p class="muted" role="status">Reading…</p>`}
     ${dialog?.columns && html`<${Columns} all=${columnsOf(schema.keys, items)} keys=${schema.keys}
       layout=${layout} onLayout=${setLayout} onClose=${() => setDialog(undefined)} />`}
@@ -199,6 +197,13 @@ function Reading({ page, busy }) {
   return html`<span class="muted" role="status">${busy && (page.isThrottled ? 'Throttled, and retrying… ' : 'Reading… ')}${
     count(page.items.length, 'item')}${read} · ${count(page.capacity, 'RCU')}${
     page.next || busy ? '' : ' · end of results'}</span>`;
+}
+
+/** @param {{ page: Page | undefined, busy: boolean, index: string }} props */
+function NoMatch({ page, busy, index }) {
+  return page && !busy && page.items.length === 0 && page.scanned > 0 && html`<p class="muted">The filters match none
+    of these items. Check the spelling, case and spaces of each name, and the type of each value.${
+      index && ' An index has only the attributes that it projects.'}</p>`;
 }
 
 /** The maximum number of items that the delete confirmation lists. */

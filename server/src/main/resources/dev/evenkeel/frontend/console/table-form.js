@@ -142,7 +142,8 @@ function IndexInputs({ draft, at, onChange, onRemove }) {
       return { ...typed, ownType: typed.type };
     }
     const ownType = before.ownType ?? NO_KEY.type;
-    return { name: typed.name, ownType, type: keysOf(draft).find(({ name }) => name === typed.name.trim())?.type ?? ownType };
+    const namesake = keysOf(draft).find(({ name }) => name === typed.name.trim());
+    return { name: typed.name, ownType, type: namesake?.type ?? ownType };
   };
   /** @param {'hash' | 'range'} member @param {string} label */
   const key = (member, label) => html`<${KeyInput} label=${label} value=${index[member]}

@@ -22,7 +22,8 @@ export function SlowRequests() {
   const [id, setId] = useState('');
   const [table, setTable] = useState('');
   const [chosen, choose] = useState(/** @type {any} */ (undefined));
-  const filter = id.trim() ? { RequestId: id.trim() } : { SinceSeconds: Number(seconds), TableName: table.trim() || undefined };
+  const filter = id.trim() ? { RequestId: id.trim() }
+    : { SinceSeconds: Number(seconds), TableName: table.trim() || undefined };
   const polled = usePoll((signal) => admin('DescribeSlowRequests', { ...filter, Limit: LISTED_MAX }, signal), 5000, [filter]);
   return html`
     <header class="title"><h1>Slow requests</h1></header>
