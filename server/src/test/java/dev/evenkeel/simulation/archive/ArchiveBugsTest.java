@@ -168,8 +168,7 @@ class ArchiveBugsTest extends MutantSuite {
                 "if (!matches || isAhead) {",
                 "if (!matches && isAhead && group < 0) {")
             .caughtBy(
-                "TimelineTest.copyOfARunningClusterNoticesTheLaterEntries",
-                "copy.awaitStatus(\"history that this cluster did not write\")"),
+                "TimelineTest.copyOfARunningClusterStopsAtTheLaterEntries", "the copy stops"),
         mutant("audits a batch by its name only")
             .patch(
                 "service/archive/TableAudit.java",
