@@ -167,8 +167,7 @@ class ArchiveBugsTest extends MutantSuite {
                 "service/archive/GroupArchiver.java",
                 "if (!matches || isAhead) {",
                 "if (!matches && isAhead && group < 0) {")
-            .caughtBy(
-                "TimelineTest.copyOfARunningClusterStopsAtTheLaterEntries", "the copy stops"),
+            .caughtBy("TimelineTest.copyOfARunningClusterStopsAtTheLaterEntries", "the copy stops"),
         mutant("audits a batch by its name only")
             .patch(
                 "service/archive/TableAudit.java",
