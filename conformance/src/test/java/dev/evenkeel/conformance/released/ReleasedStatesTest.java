@@ -299,10 +299,11 @@ final class ReleasedStatesTest {
               () -> admin(west.client(), "ListUnsentWrites", table),
               each -> each.status() == 200);
       assertThat(unsent.all("S")).contains("fenced-0").doesNotContain("first-0");
+      String rejoin = "{'TableName':'notes','Code':'%s'}".formatted(unsent.all("code").getFirst());
       Await.value(
           LIMIT,
           "the rejoin",
-          () -> admin(west.client(), "RejoinReplica", table),
+          () -> admin(west.client(), "RejoinReplica", rejoin),
           each -> each.status() == 200);
       Await.value(
           LIMIT,

@@ -50,6 +50,9 @@ record ArchivedGroup(ObjectStore archive, ArchiveLayout layout, long group) {
 
   /// Deletes everything that precedes the given snapshot, including the remains of incomplete
   /// snapshots.
+  ///
+  /// The deleter may pause for any time between these requests. The snapshot's name is its fence: a
+  /// group's slots only rise within a timeline, so no later history gets a lower name.
   void deleteBefore(PartitionSnapshot first) throws IOException {
     for (Map.Entry<String, String> start : starts(first)) {
       List<String> names;

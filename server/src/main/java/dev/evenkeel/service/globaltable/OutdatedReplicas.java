@@ -11,6 +11,7 @@ import dev.evenkeel.service.globaltable.peer.PeerClient;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -60,14 +61,29 @@ public final class OutdatedReplicas {
     return new UnsentVersions(table.schema().keys(), global.self().number(), own, theirs).list();
   }
 
+  /// Returns what [#rejoin] requires as evidence that the caller has listed all unsent writes. An
+  /// outdated replica is read-only, so only a further epoch can give it other writes.
+  public String rejoinCode(String name) {
+    String replica = region.catalogue().named(name).id() + " " + region.history().epoch().id();
+    return HexFormat.of().toHexDigits(replica.hashCode());
+  }
+
   /// Replaces the replica with a new one, which the peers then fill. Can be repeated.
-  public void rejoin(String name) throws IOException, InterruptedException {
+  ///
+  /// @param code see [#rejoinCode]; not needed once the peers have replaced the replica
+  public void rejoin(String name, String code) throws IOException, InterruptedException {
     @Nullable Table table = findOutdated(name);
     if (table == null) {
       return;
     }
     @Nullable Source source = source(table);
     if (source != null) {
+      if (!code.equals(rejoinCode(name))) {
+        throw ApiException.validation(
+            "Table "
+                + name
+                + " may have the only copy of some writes. Save those that ListUnsentWrites returns, and pass the code of its last page as Code");
+      }
       rejoins.save(table);
       PeerMessage.Link link = PeerClient.link(name, source.listed, source.peer);
       region.client().call(source.peer, new PeerMessage.Rejoin(link), PeerMessage.Done.class);

@@ -378,6 +378,24 @@ class RegionHistoryTest {
   }
 
   @Test
+  void aReplicaIsNotDeletedBeforeItsUnsentWritesAreListed() {
+    start(west);
+    RegionCopy copy = copy(west);
+    writeMore();
+    putBack(west, copy);
+
+    for (String request : List.of(Site.NAMED, "{'TableName':'global','Code':'0'}")) {
+      ClientResponse response =
+          west.calls.until(
+              "RejoinReplica",
+              request,
+              each -> each.isOk() || each.body().contains("ValidationException"));
+      assertThat(response.body()).contains("may have the only copy");
+    }
+    assertThat(west.get("deleted 1")).isEqualTo("old");
+  }
+
+  @Test
   void aCoordinatorThatIsPutBackLearnsOfANewReplica() {
     Site north = connect("north", 1);
     start(west);

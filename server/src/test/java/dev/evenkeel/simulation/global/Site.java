@@ -144,9 +144,20 @@ public final class Site {
   /// Returns what waits for the new replica, which stays empty while any region is outdated.
   public Runnable startRejoining() {
     String outdated = Calls.member(describe(), "TableId");
+    String code;
+    String token = "";
+    do {
+      ClientResponse page =
+          calls.until(
+              "ListUnsentWrites",
+              "{'TableName':'global','NextToken':'%s'}".formatted(token),
+              response -> response.isOk() || response.body().contains("not an outdated"));
+      token = Calls.member(page, "nextToken");
+      code = Calls.member(page, "code");
+    } while (!token.isEmpty());
     calls.until(
         "RejoinReplica",
-        NAMED,
+        "{'TableName':'global','Code':'%s'}".formatted(code),
         response -> response.isOk() || response.body().contains("not an outdated"));
     return () ->
         calls.until(

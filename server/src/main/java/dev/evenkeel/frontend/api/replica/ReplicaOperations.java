@@ -62,6 +62,7 @@ public record ReplicaOperations(GlobalTables tables) {
 
   private static final Structure.Builder REJOIN = Structure.of("RejoinReplicaInput");
   private static final Member<String> REJOINED = REJOIN.required("TableName", NAME);
+  private static final Member<String> CODE = REJOIN.optional("Code", Shape.string(0, 64));
   private static final Structure REJOIN_INPUT = REJOIN.build();
 
   private static final Structure.Builder PROMOTE = Structure.of("PromoteReplicaInput");
@@ -180,6 +181,9 @@ public record ReplicaOperations(GlobalTables tables) {
       out.endArray().array("deletions");
       unsent.deletions().forEach(out::item);
       out.endArray().string("nextToken", HexFormat.of().formatHex(unsent.next().array()));
+      if (unsent.next().length() == 0) {
+        out.string("code", tables.outdated().rejoinCode(name));
+      }
     }
     return out;
   }
@@ -188,7 +192,7 @@ public record ReplicaOperations(GlobalTables tables) {
     return PeerClient.orFail(
         "of a replica",
         () -> {
-          tables.outdated().rejoin(request.need(REJOINED));
+          tables.outdated().rejoin(request.need(REJOINED), request.get(CODE, ""));
           return JsonOut.start();
         });
   }

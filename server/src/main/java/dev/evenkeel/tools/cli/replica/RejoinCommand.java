@@ -48,18 +48,20 @@ final class RejoinCommand extends ReplicaCommand {
   @Override
   protected int run(DynamoClient client)
       throws ClientException, CommandException, InterruptedException {
+    UnsentWrites.Saved saved;
     try {
-      new UnsentWrites(client, table).save(output).forEach(this::print);
+      saved = new UnsentWrites(client, table).save(output);
     } catch (IOException e) {
       throw CommandException.failure("cannot save the unsent writes in " + output + ": " + e);
     }
+    saved.lines().forEach(this::print);
     if (!isConfirmed) {
       throw CommandException.usage(
           "this deletes the replica here, which serves no requests until it is filled again. It keeps"
               + " its tags, policy, deletion protection and point-in-time recovery, but gets a new"
               + " stream without triggers or destinations; pass --yes to confirm");
     }
-    call(client, "RejoinReplica", "TableName", table);
+    call(client, "RejoinReplica", "TableName", table, "Code", saved.code());
     try {
       ReplicasCommand.TIMING.await(() -> poll(client));
     } finally {

@@ -51,18 +51,22 @@ record UnsentWrites(DynamoClient client, String table) {
     }
   }
 
-  /// Returns what the operator must know about the files.
-  List<String> save(Path directory) throws IOException, ClientException, InterruptedException {
+  /// @param lines what the operator must know about the files
+  /// @param code lets `RejoinReplica` delete the writes
+  record Saved(List<String> lines, String code) {}
+
+  Saved save(Path directory) throws IOException, ClientException, InterruptedException {
     DurableDirectories.create(directory.toAbsolutePath());
     try (Lines items = new Lines(directory.resolve(table + ".jsonl"));
         Lines deletions = new Lines(directory.resolve(table + "~deleted.jsonl"))) {
       String token = "";
+      Fields page;
       do {
-        Fields page =
+        page =
             ReplicaCommand.callTyped(
                 client, "ListUnsentWrites", "TableName", table, "NextToken", token);
         if (page.bool("replaced")) {
-          return List.of(table + ": an earlier run has saved the unsent writes");
+          return new Saved(List.of(table + ": an earlier run has saved the unsent writes"), "");
         }
         for (AttributeValue key : page.elements("items")) {
           items.add("Item", read(key));
@@ -74,7 +78,8 @@ record UnsentWrites(DynamoClient client, String table) {
       } while (!token.isEmpty());
       items.publish();
       deletions.publish();
-      return List.of(describe(items, "item"), describe(deletions, "deletion"));
+      return new Saved(
+          List.of(describe(items, "item"), describe(deletions, "deletion")), page.text("code"));
     }
   }
 
