@@ -37,9 +37,9 @@ SIMULATOR_JAVA := "$$("$(CURDIR)/scripts/find-java")/bin/java" -Djdk.trackAllThr
 # The build's own shell scripts.
 SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %.java %/release-check,$(wildcard scripts/*)) \
   .mvn/wrapper/unzip \
-  $(addprefix packaging/,arm64-root dist dynamodb-local evenkeel image npm-package program rehearse restore-times \
-    set-up-publishing tarball third-party variant) \
-  $(addprefix conformance/src/test/packages/,arm64 project)
+  $(addprefix packaging/,arm64-root bundle dist dynamodb-local evenkeel image local-bundle npm-package program \
+    rehearse restore-times set-up-publishing start-for-job tarball third-party variant) \
+  $(addprefix conformance/src/test/packages/,arm64 from-git project)
 # The npm and Python packages, with their tests.
 EXAMPLES := conformance/src/test/applications/examples
 JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.js $(EXAMPLES)/vitest/*.js \
@@ -48,11 +48,11 @@ JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.j
 CONSOLE := console/screenshots.js console/test/everyday.test.js console/test/honesty.test.js console/test/servers.js \
   $(addprefix server/src/main/resources/dev/evenkeel/frontend/console/, \
     attributes.js cluster/disaster.js empty-dialog.js requests.js test-controls.js)
-PYTHON := clients/python/evenkeel packaging/wheel.py scripts/release-check
+PYTHON := clients/python/evenkeel packaging/wheel_builder.py scripts/release-check
 RUFF := --no-cache --config clients/python/ruff.toml $(PYTHON) $(EXAMPLES)/pytest conformance/src/test/samples
 NPM_BIN := clients/npm/node_modules/.bin
 # The platforms that `make dist` builds in addition to Linux x64.
-VARIANTS ?= portable linux-arm64
+VARIANTS ?= $(if $(ONLY),,portable linux-arm64)
 # Reports the missing clients whose tests will be skipped.
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
@@ -216,7 +216,7 @@ growth: simulator ## simulate an on-demand table that grows to 8,000 writes per 
 package: ## build the executable in server/target/app
 	./evenkeel --version
 
-dist: ## build the tarballs, container images, npm packages, wheels and the Debian package in dist/; VARIANTS= builds only for Linux x64, and PORTABLE=1 only without a Java runtime; see docs/get-started/installation.md
+dist: ## build the tarballs, container images, npm packages, wheels and the Debian package in dist/; ONLY=wheel builds one kind, VARIANTS= builds only for Linux x64, and PORTABLE=1 only without a Java runtime; see docs/get-started/installation.md
 	@./packaging/dist $(VARIANTS)
 
 dist-test: ## install and test the packages from `make dist` in a clean environment; requires root

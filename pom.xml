@@ -18,9 +18,10 @@
   </licenses>
 
   <modules>
-    <module>testing</module>
     <module>clients/java</module>
     <module>server</module>
+    <module>testing/program</module>
+    <module>testing</module>
     <module>bench</module>
     <module>chaos</module>
     <module>fuzz</module>

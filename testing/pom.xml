@@ -20,6 +20,12 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.evenkeel</groupId>
+      <artifactId>evenkeel-program</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>

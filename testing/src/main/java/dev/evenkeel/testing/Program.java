@@ -1,8 +1,10 @@
 package dev.evenkeel.testing;
 
 import java.io.File;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +16,15 @@ final class Program {
 
   private Program() {}
 
-  /// Checks the system property, then the environment variable, then `PATH`. The property and the
-  /// variable may name either the executable or the directory it was unpacked to.
+  /// Returns the command that runs Evenkeel. Checks the system property, then the environment
+  /// variable, then the class path, then `PATH`. The property and the variable may name either the
+  /// executable or the directory it was unpacked to.
   ///
   /// @param property the value of [#PROPERTY]
+  /// @param bundled the location of [BundledProgram#SCRIPT], or null if it is not on the class path
   /// @throws IllegalStateException with instructions, if the executable is not found
-  static Path find(@Nullable String property, Map<String, String> variables) {
+  static List<String> find(
+      @Nullable String property, Map<String, String> variables, @Nullable URL bundled) {
     if (property != null && !property.isBlank()) {
       return named("system property " + PROPERTY, Path.of(property));
     }
@@ -27,10 +32,13 @@ final class Program {
     if (!variable.isBlank()) {
       return named("environment variable " + VARIABLE, Path.of(variable));
     }
+    if (bundled != null) {
+      return BundledProgram.command(bundled, variables);
+    }
     for (String directory : variables.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
       Path program = Path.of(directory, NAME);
       if (!directory.isEmpty() && isProgram(program)) {
-        return program.toAbsolutePath();
+        return List.of(program.toAbsolutePath().toString());
       }
     }
     throw new IllegalStateException(
@@ -41,7 +49,7 @@ final class Program {
             + VARIABLE);
   }
 
-  private static Path named(String source, Path path) {
+  private static List<String> named(String source, Path path) {
     Path program = Files.isDirectory(path) ? path.resolve(NAME) : path;
     if (!isProgram(program)) {
       throw new IllegalStateException(
@@ -51,7 +59,7 @@ final class Program {
               + path.toAbsolutePath()
               + ", but the evenkeel executable was not found there");
     }
-    return program.toAbsolutePath();
+    return List.of(program.toAbsolutePath().toString());
   }
 
   private static boolean isProgram(Path path) {

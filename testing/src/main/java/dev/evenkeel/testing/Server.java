@@ -1,18 +1,15 @@
 package dev.evenkeel.testing;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /// An in-memory server running in a child process.
 final class Server {
@@ -46,13 +43,16 @@ final class Server {
 
   /// Starts a server and waits until it is ready.
   ///
+  /// @param program the command that runs Evenkeel
   /// @param options more arguments for `evenkeel start`
   /// @throws IllegalStateException with the end of the server's log, if it fails to start
-  static Server start(Path program, List<String> options) throws IOException, InterruptedException {
+  static Server start(List<String> program, List<String> options)
+      throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("evenkeel-testing");
     Path log = directory.resolve("log");
     Path ready = directory.resolve("ready");
-    List<String> command = new ArrayList<>(List.of(program.toString(), "start"));
+    List<String> command = new ArrayList<>(program);
+    command.add("start");
     command.addAll(options);
     addUnlessGiven(command, "--port", "0");
     addUnlessGiven(command, "--data-dir", directory.resolve("data").toString());
@@ -77,7 +77,7 @@ final class Server {
       boolean isTimedOut = System.nanoTime() - start > START_TIMEOUT.toNanos();
       if (isTimedOut || !process.isAlive()) {
         throw new IllegalStateException(
-            program
+            String.join(" ", program)
                 + (isTimedOut ? " did not become ready in time" : " exited during startup")
                 + ":\n"
                 + lastLines(log));
@@ -119,15 +119,6 @@ final class Server {
   /// Kills the process. It has no data to save, so a graceful shutdown is unnecessary.
   private static void stop(Process process, Path directory) {
     process.destroyForcibly().onExit().join();
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Directories.delete(directory);
   }
 }

@@ -78,6 +78,10 @@ final class Servers {
 
   private Server start() throws IOException, InterruptedException {
     return Server.start(
-        Program.find(System.getProperty(Program.PROPERTY), System.getenv()), options);
+        Program.find(
+            System.getProperty(Program.PROPERTY),
+            System.getenv(),
+            Servers.class.getResource("/" + BundledProgram.SCRIPT)),
+        options);
   }
 }

@@ -1,7 +1,7 @@
 /// Runs Evenkeel in other projects' tests, through [EvenkeelExtension] for JUnit 5 and 6.
 ///
 /// ```
-/// EvenkeelExtension ─▶ Servers ─▶ Server ─▶ Program     locates the `evenkeel` executable
+/// EvenkeelExtension ─▶ Servers ─▶ Server ─▶ Program     locates the server, such as the [BundledProgram]
 ///                         │          └▶ evenkeel start --port 0 --in-memory --exit-with-parent
 ///                         └▶ Evenkeel ─▶ AdminClient    resets a server before it is reused
 /// ```
@@ -12,7 +12,7 @@
 /// If the AWS SDK is on the class path, it loads [SdkInterceptor] into every client. [Redirection]
 /// then sends the requests for DynamoDB to the running test's server.
 ///
-/// This module requires only the JUnit API.
+/// This module's classes require only the JUnit API.
 @NullMarked
 package dev.evenkeel.testing;
 

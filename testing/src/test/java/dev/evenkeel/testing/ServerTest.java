@@ -22,10 +22,10 @@ class ServerTest {
     assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "no /bin/sh on this machine");
   }
 
-  private Path program(String script) throws IOException {
+  private List<String> program(String script) throws IOException {
     Path program = Files.writeString(directory.resolve("evenkeel"), "#!/bin/sh\n" + script);
     assertThat(program.toFile().setExecutable(true)).isTrue();
-    return program;
+    return List.of(program.toString());
   }
 
   @Test
@@ -60,9 +60,9 @@ class ServerTest {
 
   @Test
   void startupFailureIncludesLog() throws IOException {
-    Path program = program("echo 'evenkeel: there is no JDK' >&2; exit 1\n");
+    List<String> program = program("echo 'evenkeel: there is no JDK' >&2; exit 1\n");
     assertThatIllegalStateException()
         .isThrownBy(() -> Server.start(program, List.of()))
-        .withMessage("%s exited during startup:\nevenkeel: there is no JDK", program);
+        .withMessage("%s exited during startup:\nevenkeel: there is no JDK", program.getFirst());
   }
 }

@@ -53,7 +53,7 @@ class LaunchersTest {
     String page = Files.readString(Path.of("../docs/get-started/installation.md"));
     String commands =
         page.lines()
-            .filter(line -> line.matches("(npm|pip) install .*"))
+            .filter(line -> line.matches("(npm|pip) install .*DIST.*"))
             .collect(Collectors.joining("\n"));
     String script =
         """

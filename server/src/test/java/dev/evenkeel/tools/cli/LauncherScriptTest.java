@@ -222,21 +222,9 @@ class LauncherScriptTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "status",
-        "health",
-        "keys",
-        "ttl",
-        "bench",
-        "put",
-        "tables",
-        "split",
-        "completion"
-      })
-  void clientCommandsNeverBuild(String command) throws Exception {
-    assertRejected(run(command), "nothing is built yet");
-    run("start");
+  @ValueSource(strings = {"status", "put", "recover", "--help", "a-future-command"})
+  void otherCommandsBuildOnlyIfThereIsNoBuild(String command) throws Exception {
+    assertThat(run(command).err()).contains("building");
     changeSources();
     Run result = run(command);
     assertThat(result.code()).isZero();

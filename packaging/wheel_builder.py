@@ -1,18 +1,26 @@
 #!/usr/bin/env python3
 """Builds a Python wheel from clients/python and the directory that `program` created, and prints its path.
 
-Usage: wheel.py FOLDER
+Usage: wheel_builder.py FOLDER
+
+This module is also the build backend (PEP 517) with which pip installs Evenkeel from a Git URL.
 """
 
 import base64
 import hashlib
+import json
+import re
 import stat
+import subprocess
 import sys
+import sysconfig
+import tempfile
 import zipfile
 from collections.abc import Iterator
 from pathlib import Path
 
-SOURCES = Path(__file__).resolve().parent.parent / "clients" / "python"
+ROOT = Path(__file__).resolve().parent.parent
+SOURCES = ROOT / "clients" / "python"
 # RocksDB needs the C++ library of GCC 7 (CXXABI_1.3.11), which older tags do not promise.
 PLATFORM_TAGS = {"linux-x64": "manylinux_2_27_x86_64", "linux-arm64": "manylinux_2_38_aarch64", "portable": "any"}
 BUNDLED = ("evenkeel", "program", "runtime", "LICENSE", "THIRD-PARTY.txt")
@@ -49,11 +57,11 @@ def package_files(folder: Path) -> Iterator[tuple[str, Path]]:
             yield f"evenkeel/bundle/{relative}", file
 
 
-def build(folder: Path) -> Path:
-    _, version, platform = folder.name.split("-", 2)
-    tag = f"py3-none-{PLATFORM_TAGS[platform]}"
+def build(folder: Path, platform_tag: str, destination: Path) -> Path:
+    version = json.loads((ROOT / "package.json").read_bytes())["version"]
+    tag = f"py3-none-{platform_tag}"
     info = f"evenkeel-{version}.dist-info"
-    path = folder.parent / f"evenkeel-{version}-{tag}.whl"
+    path = destination / f"evenkeel-{version}-{tag}.whl"
     record: list[str] = []
     with zipfile.ZipFile(path, "w") as wheel:
 
@@ -74,5 +82,14 @@ def build(folder: Path) -> Path:
     return path
 
 
+def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: str | None = None) -> str:
+    """Builds Evenkeel for this machine, and returns the name of its wheel."""
+    with tempfile.TemporaryDirectory() as folder:
+        if subprocess.run([ROOT / "packaging" / "local-bundle", folder], check=False).returncode != 0:
+            sys.exit("evenkeel: the installation failed; see the messages above")
+        return build(Path(folder), re.sub("[-.]", "_", sysconfig.get_platform()), Path(wheel_directory)).name
+
+
 if __name__ == "__main__":
-    print(build(Path(sys.argv[1]).resolve()))
+    packaged = Path(sys.argv[1]).resolve()
+    print(build(packaged, PLATFORM_TAGS[packaged.name.split("-", 2)[2]], packaged.parent))
