@@ -165,7 +165,7 @@ def test_requests_show_their_faults_and_capacity(evenkeel, orders):
     orders.scan()
     assert fault.strikes() == 1
     scans = [(each.faults, each.read_units) for each in evenkeel.requests() if each.operation == "Scan"]
-    assert scans == [(["error"], 0), ([], 0.5)]
+    assert scans == [(["error"], 0), ([], 2)]
 
 
 def test_each_access_key_saves_and_resets_its_own_database():
