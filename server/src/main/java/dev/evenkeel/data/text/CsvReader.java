@@ -35,6 +35,15 @@ public final class CsvReader implements Closeable {
     public String cell(int column) {
       return column < cells.size() ? cells.get(column) : "";
     }
+
+    private boolean isBlank() {
+      for (String cell : cells) {
+        if (!cell.isBlank()) {
+          return false;
+        }
+      }
+      return true;
+    }
   }
 
   /// @param isSpaced whether a space after a delimiter is part of the delimiter
@@ -48,7 +57,7 @@ public final class CsvReader implements Closeable {
   public @Nullable Row next() throws IOException, SyntaxException {
     while (text.peek() != TextCursor.END) {
       Row row = row();
-      if (!row.problem().isEmpty() || row.cells().stream().anyMatch(each -> !each.isBlank())) {
+      if (!row.problem().isEmpty() || !row.isBlank()) {
         return row;
       }
     }
@@ -107,7 +116,7 @@ public final class CsvReader implements Closeable {
     }
     int quotedLength = cell.length();
     while (!text.isAtLineEnd() && text.peek() != delimiter) {
-      append(text.take());
+      append(text.take(), delimiter);
     }
     if (isQuoted && !cell.substring(quotedLength).isBlank()) {
       problem = "text follows a closing quote; write a quote inside a cell as \"\"";
@@ -121,13 +130,16 @@ public final class CsvReader implements Closeable {
       if (next == TextCursor.END) {
         throw new SyntaxException("line " + line + ": unclosed quote in a cell");
       }
-      append(next);
+      append(next, '"');
     }
   }
 
-  private void append(int character) {
+  /// Adds a character to the cell, and the ordinary ones that follow it before `stop`.
+  private void append(int character, char stop) {
     if (++rowChars <= SizeLimits.RECORD_CHARS_MAX) {
-      cell.append((char) character);
+      int before = cell.append((char) character).length();
+      text.takeUnescaped(stop, cell, (int) (SizeLimits.RECORD_CHARS_MAX - rowChars));
+      rowChars += cell.length() - before;
     }
   }
 

@@ -81,12 +81,12 @@ public final class TextCursor implements Closeable {
     return next;
   }
 
-  /// Moves up to `max` buffered characters into `to`. Stops before a quote, a backslash or a line
+  /// Moves up to `max` buffered characters into `to`. Stops before `stop`, a backslash or a line
   /// end.
-  void takeUnescaped(int quote, StringBuilder to, int max) {
+  void takeUnescaped(int stop, StringBuilder to, int max) {
     int end = at;
     int limit = Math.min(length, at + max);
-    while (end < limit && buffer[end] > '\r' && buffer[end] != quote && buffer[end] != '\\') {
+    while (end < limit && buffer[end] > '\r' && buffer[end] != stop && buffer[end] != '\\') {
       end++;
     }
     if (end > at) {

@@ -10,10 +10,14 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.StreamReadException;
 
 /// Converts to and from DynamoDB JSON, the format of requests and responses. Each value is an
 /// object whose only member names the type: `{"N":"231962"}`, `{"SS":["a","b"]}`.
@@ -86,8 +90,12 @@ public final class DynamoJson {
     if (!(json instanceof AttributeValue.M(var members)) || members.size() != 1) {
       return null;
     }
-    AttributeValue content = members.firstEntry().getValue();
-    return switch (members.firstEntry().getKey()) {
+    Map.Entry<String, AttributeValue> only = members.firstEntry();
+    return value(only.getKey(), only.getValue());
+  }
+
+  private static @Nullable AttributeValue value(String type, AttributeValue content) {
+    return switch (type) {
       case "S" -> content instanceof AttributeValue.S ? content : null;
       case "N" -> content instanceof AttributeValue.S(var text) ? number(text) : null;
       case "B" -> content instanceof AttributeValue.S(var text) ? binary(text) : null;
@@ -132,6 +140,46 @@ public final class DynamoJson {
       members.put(member.getKey(), value);
     }
     return new AttributeValue.M(members);
+  }
+
+  /// Decodes the item at the parser's current token, without building its JSON in memory. That
+  /// could take a hundred times the item's size.
+  ///
+  /// @throws JacksonException if the text is not an item
+  public static AttributeValue.M readItem(JsonParser json) {
+    require(json, json.isExpectedStartObjectToken());
+    SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
+    for (String name = json.nextName(); name != null; name = json.nextName()) {
+      json.nextToken();
+      members.put(name, read(json));
+    }
+    return new AttributeValue.M(members);
+  }
+
+  private static AttributeValue read(JsonParser json) {
+    require(json, json.isExpectedStartObjectToken() && json.nextName() != null);
+    String type = json.currentName();
+    JsonToken start = json.nextToken();
+    @Nullable AttributeValue value;
+    if (type.equals("M")) {
+      value = readItem(json);
+    } else if (type.equals("L") && start == JsonToken.START_ARRAY) {
+      List<AttributeValue> elements = new ArrayList<>();
+      while (json.nextToken() != JsonToken.END_ARRAY) {
+        elements.add(read(json));
+      }
+      value = new AttributeValue.L(elements);
+    } else {
+      value = value(type, JsonText.read(json));
+    }
+    require(json, value != null && json.nextToken() == JsonToken.END_OBJECT);
+    return Objects.requireNonNull(value);
+  }
+
+  private static void require(JsonParser json, boolean isValid) {
+    if (!isValid) {
+      throw new StreamReadException(json, "malformed item");
+    }
   }
 
   /// Decodes a Base64 string. Returns null if it is invalid.

@@ -40,7 +40,8 @@ public final class JsonText {
                   .maxStringLength(CHARS_MAX)
                   .maxNameLength(CHARS_MAX)
                   .build()));
-  private static final JsonFactory GENERATORS = new JsonFactory();
+  private static final JsonFactory GENERATORS =
+      JsonFactory.builder().rootValueSeparator("").build();
 
   private static final Pattern PARSER_ADVICE =
       Pattern.compile("(: enable `|: maybe a |: was expecting \\(| \\((?!')).*", Pattern.DOTALL);
@@ -88,7 +89,7 @@ public final class JsonText {
   }
 
   /// Reads the value that starts at the parser's current token.
-  private static AttributeValue read(JsonParser json) {
+  static AttributeValue read(JsonParser json) {
     return switch (json.currentToken()) {
       case START_OBJECT -> members(json);
       case START_ARRAY -> {

@@ -20,6 +20,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +32,15 @@ import tools.jackson.core.exc.StreamConstraintsException;
 final class BatchWriter implements AutoCloseable {
   private static final int ITEMS_MAX = 25;
 
-  /// A batch is sent once it reaches this size, which bounds the memory of the requests in flight.
+  /// A batch is sent once it reaches this size.
   private static final int BATCH_BYTES = 512 << 10;
 
-  private static final int REQUESTS = 8;
+  /// A server needs many requests at once to share its syncs among them.
+  private static final int REQUESTS = 32;
+
+  /// Bounds the memory of the requests in flight. It is more than the largest batch.
+  private static final int IN_FLIGHT_BYTES = 4 << 20;
+
   private static final int KEYS_MAX = 50_000;
   private static final Backoff BACKOFF = Backoff.ofMillis(50, 5_000);
 
@@ -68,6 +74,7 @@ final class BatchWriter implements AutoCloseable {
   /// The idle clients. A request takes one and returns it when it completes.
   private final BlockingQueue<DynamoClient> clients = new ArrayBlockingQueue<>(REQUESTS);
 
+  private final Semaphore freeBytes = new Semaphore(IN_FLIGHT_BYTES);
   private final ExecutorService workers = Executors.newFixedThreadPool(REQUESTS);
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
@@ -139,8 +146,10 @@ final class BatchWriter implements AutoCloseable {
 
   private void send() throws ClientException, InterruptedException {
     List<Entry> sent = batch;
+    int bytes = (int) batchBytes;
     batch = new ArrayList<>();
     batchBytes = 0;
+    freeBytes.acquire(bytes);
     DynamoClient client = clients.take();
     throwIfFailed();
     workers.execute(() -> {
@@ -149,6 +158,7 @@ final class BatchWriter implements AutoCloseable {
       } catch (InterruptedException | ClientException | RuntimeException | Error e) {
         failure.compareAndSet(null, e);
       } finally {
+        freeBytes.release(bytes);
         clients.add(client);
       }
     });
@@ -213,7 +223,7 @@ final class BatchWriter implements AutoCloseable {
   }
 
   private byte[] request(List<Entry> entries) {
-    ByteArrayOutputStream body = new ByteArrayOutputStream(32 * 1024);
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
     try (JsonGenerator out = JsonText.generator(body)) {
       out.writeStartObject();
       out.writeName("RequestItems");

@@ -50,7 +50,8 @@ final class Cells {
   /// Returns a number in DynamoDB's notation, or null if the content is none with this separator.
   static @Nullable String number(String content, Decimal decimal) {
     boolean isPoint = decimal == Decimal.POINT;
-    if (!(isPoint ? WITH_POINT : WITH_COMMA).matcher(content).matches()) {
+    if (!startsLikeNumber(content)
+        || !(isPoint ? WITH_POINT : WITH_COMMA).matcher(content).matches()) {
       return null;
     }
     StringBuilder digits = new StringBuilder(content.length());
@@ -63,6 +64,11 @@ final class Cells {
       }
     }
     return digits.toString();
+  }
+
+  /// Most cells are text, for which even a match that fails at once would dominate a transfer.
+  private static boolean startsLikeNumber(String content) {
+    return !content.isEmpty() && (content.charAt(0) == '-' || Character.isDigit(content.charAt(0)));
   }
 
   /// Whether the content usually stands for a missing value.

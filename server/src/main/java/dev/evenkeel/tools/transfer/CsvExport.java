@@ -1,31 +1,20 @@
 package dev.evenkeel.tools.transfer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Numbers;
-import dev.evenkeel.data.text.SyntaxException;
-import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
-import java.io.BufferedReader;
-import java.io.BufferedWriter;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Converts exported items to CSV. It reads them twice, because any item may introduce a new
+/// Converts exported items to CSV. It must see them twice, because any item may introduce a new
 /// column.
 ///
 /// Strings are written as plain cells. So are numbers, Booleans, lists and maps, if their column
@@ -36,10 +25,13 @@ final class CsvExport {
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private final TableShape table;
+  private final String keyTitle;
+  private final ReentrantLock lock = new ReentrantLock();
   private final SequencedMap<String, Column> columns = new LinkedHashMap<>();
 
   CsvExport(TableShape table) {
     this.table = table;
+    this.keyTitle = CsvHeader.cell(table.keys().getFirst());
     table.keys().forEach(key -> columns.put(key, new Column()));
   }
 
@@ -57,7 +49,7 @@ final class CsvExport {
     void observe(AttributeValue value) {
       if (value instanceof AttributeValue.S(var text) && !text.isBlank()) {
         // An import infers the type from the other cells, so those need their mark.
-        if (!Cells.isMarker(text.strip())) {
+        if (stringKind != Cells.Kind.TEXT && !Cells.isMarker(text.strip())) {
           Cells.Kind kind = Cells.kind(text);
           stringKind = stringKind == null || stringKind == kind ? kind : Cells.Kind.TEXT;
         }
@@ -132,33 +124,30 @@ final class CsvExport {
     };
   }
 
-  /// @param items a file in DynamoDB JSON, with one item per line
-  static void write(Path items, TableShape table, OutputStream to) throws IOException {
-    CsvExport csv = new CsvExport(table);
-    try (BufferedReader lines = Files.newBufferedReader(items)) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        csv.observe(item(line));
-      }
-    }
-    Writer out = new BufferedWriter(new OutputStreamWriter(to, UTF_8), 1 << 16);
-    out.write(csv.header());
-    try (BufferedReader lines = Files.newBufferedReader(items)) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        out.write(csv.row(item(line)));
-      }
-    }
-    out.flush();
-  }
-
-  /// Must be called for every item before the header or any row is formatted.
+  /// Must be called for every item before the header or any row is formatted. Thread-safe.
   void observe(Map<String, AttributeValue> item) {
-    item.forEach((name, value) -> columns.computeIfAbsent(name, _ -> new Column()).observe(value));
+    lock.lock();
+    try {
+      item.forEach(
+          (name, value) -> columns.computeIfAbsent(name, _ -> new Column()).observe(value));
+    } finally {
+      lock.unlock();
+    }
   }
 
-  /// Returns what has been observed, as JSON for [#restore].
+  int columns() {
+    return columns.size();
+  }
+
+  /// Returns what has been observed, as JSON for [#restore]. Thread-safe.
   AttributeValue save() {
-    return new AttributeValue.L(
-        columns.entrySet().stream().map(each -> each.getValue().save(each.getKey())).toList());
+    lock.lock();
+    try {
+      return new AttributeValue.L(
+          columns.entrySet().stream().map(each -> each.getValue().save(each.getKey())).toList());
+    } finally {
+      lock.unlock();
+    }
   }
 
   void restore(@Nullable AttributeValue saved) {
@@ -188,22 +177,9 @@ final class CsvExport {
       }
     });
     String key = columns.firstEntry().getKey();
-    if (cells.getFirst().contains(CsvHeader.cell(key))
-        && CsvHeader.isRepeat(headerCells(), cells)) {
+    if (cells.getFirst().contains(keyTitle) && CsvHeader.isRepeat(headerCells(), cells)) {
       cells.set(0, Cells.withType(Objects.requireNonNull(item.get(key))));
     }
     return CsvText.row(cells, ',');
-  }
-
-  private static Map<String, AttributeValue> item(String line) throws IOException {
-    try {
-      if (JsonText.parse(line) instanceof AttributeValue.M json
-          && DynamoJson.item(json) instanceof AttributeValue.M(var members)) {
-        return members;
-      }
-    } catch (SyntaxException _) {
-      // Falls through to the error below.
-    }
-    throw new IOException("the export's temporary file is corrupt");
   }
 }

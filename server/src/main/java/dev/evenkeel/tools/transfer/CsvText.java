@@ -4,13 +4,15 @@ import java.util.List;
 
 /// Formats CSV rows that spreadsheets can read.
 final class CsvText {
+  private static final String SPECIAL = CsvHeader.DELIMITERS + "\"\r\n";
+
   private CsvText() {}
 
   /// Formats one row, including its line terminator.
   static String row(List<String> cells, char delimiter) {
     StringBuilder row = new StringBuilder();
     for (int at = 0; at < cells.size(); at++) {
-      append(row.append(at == 0 ? "" : delimiter), cells.get(at));
+      append(at == 0 ? row : row.append(delimiter), cells.get(at));
     }
     return row.append("\r\n").toString();
   }
@@ -20,7 +22,7 @@ final class CsvText {
     boolean isQuoted =
         !cell.isEmpty()
             && ((row.isEmpty() && ("[{#".indexOf(cell.charAt(0)) >= 0 || cell.startsWith("/*")))
-                || cell.chars().anyMatch(character -> isSpecial(character))
+                || hasSpecial(cell)
                 || Character.isWhitespace(cell.charAt(0))
                 || Character.isWhitespace(cell.charAt(cell.length() - 1)));
     if (isQuoted) {
@@ -30,10 +32,12 @@ final class CsvText {
     }
   }
 
-  private static boolean isSpecial(int character) {
-    return CsvHeader.DELIMITERS.indexOf(character) >= 0
-        || character == '"'
-        || character == '\r'
-        || character == '\n';
+  private static boolean hasSpecial(String cell) {
+    for (int at = 0; at < SPECIAL.length(); at++) {
+      if (cell.indexOf(SPECIAL.charAt(at)) >= 0) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -6,14 +6,13 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.ItemPage;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,14 +31,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
-import tools.jackson.core.JsonGenerator;
 
 /// Exports a table to a file with a parallel scan.
 ///
 /// Pages are written to a temporary file, which is renamed when it is complete. A [ResumePoint]
 /// records each segment's position and the file's length at that point. A resumed export truncates
-/// the file to that length and continues.
+/// the file to that length and continues. A gzip file may have several members, so each page is
+/// compressed by the thread that has read it.
 public final class Export {
   /// The extension of a compressed file.
   public static final String GZIP = ".gz";
@@ -49,6 +49,7 @@ public final class Export {
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(1);
   private static final String BYTES = "bytes";
   private static final String ITEMS = "items";
+  private static final String COLUMNS = "columns";
   private static final AttributeValue DONE = AttributeValue.Null.INSTANCE;
 
   private final DynamoClient client;
@@ -57,6 +58,12 @@ public final class Export {
   private final Form form;
   private final boolean isConsistent;
   private final TransferProgress progress;
+
+  /// Used only for [Form#CSV].
+  private final CsvExport csv;
+
+  /// Whether the pages are compressed. Set before the scan starts.
+  private boolean compressesPages;
 
   /// Guards the fields below.
   private final ReentrantLock lock = new ReentrantLock();
@@ -92,6 +99,7 @@ public final class Export {
     this.isConsistent = isConsistent;
     this.retryTimeout = retryTimeout;
     this.progress = progress;
+    this.csv = new CsvExport(table);
     progress.totalBytes().set(0);
   }
 
@@ -106,7 +114,7 @@ public final class Export {
       try (OutputStream spool = Files.newOutputStream(items)) {
         scan(spool, () -> {});
       }
-      CsvExport.write(items, table, out);
+      CsvSpool.convert(items, csv, UnaryOperator.identity(), out);
     } finally {
       Files.delete(items);
     }
@@ -126,8 +134,11 @@ public final class Export {
   private void write(Path file, boolean resumes, LongConsumer onResume)
       throws IOException, ClientException, InterruptedException {
     Path part = file.resolveSibling(file.getFileName() + ".part");
+    boolean isGzip = file.toString().toLowerCase(Locale.ROOT).endsWith(GZIP);
+    compressesPages = isGzip && form != Form.CSV;
     ResumePoint resumePoint =
-        new ResumePoint(file, client, table, form + (isConsistent ? "" : ", eventual"));
+        new ResumePoint(
+            file, client, table, "pages as " + form + (isConsistent ? "" : ", eventual"));
     Map<String, AttributeValue> before =
         resumes && Files.exists(part) ? resumePoint.read() : Map.of();
     if (before.isEmpty() || Files.size(part) < Responses.number(before.get(BYTES))) {
@@ -135,6 +146,7 @@ public final class Export {
       resumePoint.remove();
       before = Map.of();
     }
+    csv.restore(before.get(COLUMNS));
     positions.putAll(before);
     positions.keySet().retainAll(segments());
     bytes = Responses.number(before.get(BYTES));
@@ -148,16 +160,10 @@ public final class Export {
       scan(Channels.newOutputStream(channel), () -> checkpoint(part, resumePoint));
     }
     Path complete = part;
-    boolean isGzip = file.toString().toLowerCase(Locale.ROOT).endsWith(GZIP);
-    if (form == Form.CSV || isGzip) {
+    if (form == Form.CSV) {
       complete = file.resolveSibling(file.getFileName() + ".rows");
-      try (OutputStream raw = Files.newOutputStream(complete);
-          OutputStream out = isGzip ? new GZIPOutputStream(raw, 1 << 16) : raw) {
-        if (form == Form.CSV) {
-          CsvExport.write(part, table, out);
-        } else {
-          Files.copy(part, out);
-        }
+      try (OutputStream out = Files.newOutputStream(complete)) {
+        CsvSpool.convert(part, csv, isGzip ? Export::gzip : UnaryOperator.identity(), out);
       }
     }
     DurableFiles.publish(complete, file);
@@ -175,8 +181,9 @@ public final class Export {
 
   private void scan(OutputStream out, Checkpoint checkpoint)
       throws IOException, ClientException, InterruptedException {
-    if (form == Form.ARRAY && bytes == 0) {
-      append(out, "[".getBytes(US_ASCII));
+    if (bytes == 0) {
+      // Even a gzip file without items needs a member.
+      append(out, encoded((form == Form.ARRAY ? "[" : "").getBytes(US_ASCII)));
     }
     ExecutorService workers = Executors.newFixedThreadPool(SEGMENTS);
     try {
@@ -202,7 +209,7 @@ public final class Export {
     }
     table.requireNotRecreated(client.withRetryTimeout(retryTimeout));
     if (form == Form.ARRAY) {
-      append(out, "\n]\n".getBytes(US_ASCII));
+      append(out, encoded("\n]\n".getBytes(US_ASCII)));
     }
   }
 
@@ -217,6 +224,26 @@ public final class Export {
         case null, default -> throw new IllegalStateException("a segment failed", e.getCause());
       }
     }
+  }
+
+  private byte[] encoded(byte[] text) {
+    return compressesPages ? gzip(text) : text;
+  }
+
+  /// The default level would take longer than the rest of the export.
+  private static byte[] gzip(byte[] text) {
+    ByteArrayOutputStream member = new ByteArrayOutputStream(text.length / 2);
+    try (OutputStream out =
+        new GZIPOutputStream(member, 1 << 16) {
+          {
+            def.setLevel(Deflater.BEST_SPEED);
+          }
+        }) {
+      out.write(text);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot write to memory", e);
+    }
+    return member.toByteArray();
   }
 
   private void append(OutputStream out, byte[] text) throws IOException {
@@ -242,11 +269,11 @@ public final class Export {
       position = page.next;
       lock.lockInterruptibly();
       try {
-        byte[] text = page.text();
-        // The first item of an array has no comma before it.
-        boolean isFirst = form == Form.ARRAY && progress.items().get() == 0 && text.length > 0;
-        append(out, isFirst ? Arrays.copyOfRange(text, 1, text.length) : text);
-        progress.items().addAndGet(page.items.size());
+        if (form == Form.ARRAY && progress.items().get() > 0 && page.items > 0) {
+          append(out, encoded(new byte[] {','}));
+        }
+        append(out, page.text);
+        progress.items().addAndGet(page.items);
         positions.put(segment, position);
         if (System.nanoTime() - lastCheckpointNanos > CHECKPOINT_INTERVAL.toNanos()) {
           checkpoint.save();
@@ -257,30 +284,31 @@ public final class Export {
     }
   }
 
-  /// @param items the formatted items
+  /// @param text the items as they go into the file, but without a comma before the first
   /// @param next the segment's position after them
-  private record Page(List<byte[]> items, AttributeValue next) {
-    byte[] text() {
-      ByteBuffer text = ByteBuffer.allocate(items.stream().mapToInt(each -> each.length).sum());
-      items.forEach(text::put);
-      return text.array();
-    }
-  }
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Page(byte[] text, int items, AttributeValue next) {}
 
   private Page readPage(DynamoClient segmentClient, Map<String, AttributeValue> request)
       throws ClientException, InterruptedException {
-    byte[] body = JsonText.bytes(AttributeValue.M.of(request));
-    try {
-      Map<String, RawJson> response = new RawJson(segmentClient.callRaw("Scan", body)).members();
-      List<byte[]> items = new ArrayList<>();
-      for (RawJson item : RawJson.require(response, "Items").elements()) {
-        items.add(item.convert(json -> format(List.of(json), form)));
-      }
-      return new Page(
-          items, Objects.requireNonNullElse(RawJson.optional(response, "LastEvaluatedKey"), DONE));
-    } catch (RawJson.InvalidException e) {
-      throw new ClientException(ClientException.UNREACHABLE, String.valueOf(e.getMessage()));
+    byte[] response = segmentClient.callRaw("Scan", JsonText.bytes(AttributeValue.M.of(request)));
+    ByteArrayOutputStream text = new ByteArrayOutputStream(response.length);
+    ItemPage page;
+    try (JsonRows rows = new JsonRows(form, text)) {
+      page =
+          ItemPage.read(
+              response,
+              (item, from, to) -> {
+                if (form == Form.CSV) {
+                  csv.observe(item.values());
+                  CsvSpool.addLine(response, from, to, text);
+                } else {
+                  rows.add(item);
+                }
+              });
     }
+    return new Page(
+        encoded(text.toByteArray()), page.count(), Objects.requireNonNullElse(page.next(), DONE));
   }
 
   private interface Checkpoint {
@@ -292,29 +320,8 @@ public final class Export {
     Map<String, AttributeValue> state = new LinkedHashMap<>(positions);
     state.put(BYTES, AttributeValue.N.of(bytes));
     state.put(ITEMS, AttributeValue.N.of(progress.items().get()));
+    state.put(COLUMNS, csv.save());
     resumePoint.save(state);
     lastCheckpointNanos = System.nanoTime();
-  }
-
-  /// Formats items that are in DynamoDB JSON. In an array, a comma precedes each one.
-  static byte[] format(List<AttributeValue> items, Form form) throws ClientException {
-    ByteArrayOutputStream page = new ByteArrayOutputStream();
-    for (AttributeValue json : items) {
-      if (form == Form.ARRAY) {
-        page.write(',');
-        page.write('\n');
-      }
-      try (JsonGenerator out = JsonText.generator(page)) {
-        switch (form) {
-          case TYPED -> JsonText.write(AttributeValue.M.of(Map.of("Item", json)), out);
-          case CSV -> JsonText.write(json, out);
-          default -> JsonText.write(ScanResponse.unambiguous(Responses.item(json)), out);
-        }
-      }
-      if (form != Form.ARRAY) {
-        page.write('\n');
-      }
-    }
-    return page.toByteArray();
   }
 }

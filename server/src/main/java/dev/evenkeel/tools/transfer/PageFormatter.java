@@ -8,6 +8,7 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
 
@@ -33,9 +34,15 @@ public final class PageFormatter {
     if (form == Export.Form.CSV) {
       return JsonText.bytes(csv(request, items));
     }
-    String text = new String(Export.format(items, form), UTF_8);
+    ByteArrayOutputStream page = new ByteArrayOutputStream();
+    try (JsonRows rows = new JsonRows(form, page)) {
+      for (AttributeValue item : items) {
+        rows.add(Responses.item(item));
+      }
+    }
+    String text = page.toString(UTF_8);
     if (form == Export.Form.ARRAY) {
-      text = Responses.isTrue(request.get("First")) ? text.replaceFirst("^,?", "[") : text;
+      text = (Responses.isTrue(request.get("First")) ? "[" : items.isEmpty() ? "" : ",") + text;
       text += Responses.isTrue(request.get("Last")) ? "\n]\n" : "";
     }
     return JsonText.bytes(JsonText.object("text", text));

@@ -49,7 +49,12 @@ public final class PlainJson {
 
   /// Converts an item to plain JSON. Its attribute names are never treated as type descriptors.
   public static AttributeValue.M ofItem(AttributeValue.M item) {
-    return withMembers(item, PlainJson::of);
+    for (AttributeValue value : item.values().values()) {
+      if (!(value instanceof AttributeValue.S || value instanceof AttributeValue.N)) {
+        return withMembers(item, PlainJson::of);
+      }
+    }
+    return item;
   }
 
   /// Whether the object has a type descriptor that [#of] writes.

@@ -1,10 +1,12 @@
 package dev.evenkeel.tools.transfer;
 
 import static dev.evenkeel.tools.client.JsonText.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.ItemPage;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
@@ -57,19 +59,26 @@ public final class Truncation {
             progress,
             (_, reason) -> rejection.set(reason))) {
       while (true) {
-        Map<String, AttributeValue> page = client.call("Scan", request);
+        byte[] page = client.callRaw("Scan", JsonText.bytes(AttributeValue.M.of(request)));
         // This check follows the scan, and thereby proves that the page came from the right table.
         requireAllowed();
-        for (AttributeValue json : Responses.elements(page.get("Items"))) {
-          String text = JsonText.text(json);
-          writer.add(Entry.of(0, List.of(), Responses.item(json)), text, text.length());
+        @Nullable AttributeValue last =
+            ItemPage.read(
+                    page,
+                    (key, from, to) ->
+                        writer.add(
+                            Entry.of(0, List.of(), key),
+                            new String(page, from, to - from, UTF_8),
+                            to - from))
+                .next();
+        // Until the last page, the deletions continue during the next scan.
+        if (last == null) {
+          writer.drain();
         }
-        writer.drain();
         String reason = rejection.get();
         if (reason != null) {
           throw new ClientException("ValidationException", reason);
         }
-        AttributeValue last = page.get("LastEvaluatedKey");
         if (last == null) {
           return;
         }

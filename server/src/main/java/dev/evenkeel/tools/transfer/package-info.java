@@ -1,11 +1,11 @@
 /// Imports files into tables and exports tables to files. [Truncation] empties a table.
 ///
 /// ```
-/// file ─▶ ItemFile ─▶ ItemSource ─────────────▶ Import ─▶ BatchWriter ─▶ 8 concurrent requests
+/// file ─▶ ItemFile ─▶ ItemSource ─────────────▶ Import ─▶ BatchWriter ─▶ concurrent requests
 ///         encoding,   JsonItems ◀ RecordReader    ├▶ RejectFile    x.refused.csv
 ///         gzip        CsvItems ◀ CsvReader        └▶ ResumePoint   x.csv.progress
 ///
-/// 4 scan segments ─▶ Export ─▶ x.part ─▶ x   (through CsvExport for CSV)
+/// 4 scan segments ─▶ Export ─▶ x.part ─▶ x   (through CsvSpool and CsvExport for CSV)
 ///                      └▶ ResumePoint
 /// ```
 ///

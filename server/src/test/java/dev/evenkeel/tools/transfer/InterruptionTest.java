@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that interrupted imports and exports resume without losing items or starting over.
 class InterruptionTest {
@@ -128,12 +128,20 @@ class InterruptionTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Form.class)
-  void exportResumes(Form form) throws Exception {
+  @CsvSource({
+    "LINES,out",
+    "ARRAY,out",
+    "TYPED,out",
+    "CSV,out",
+    "LINES,out.gz",
+    "ARRAY,out.gz",
+    "CSV,out.gz"
+  })
+  void exportResumes(Form form, String name) throws Exception {
     importFile(items(ITEMS));
     table.requests.set(0);
     table.successesMax = 100;
-    Path file = directory.resolve("out");
+    Path file = directory.resolve(name);
     assertThatThrownBy(() -> export(form, Duration.ZERO).run(file, true, resumedAfter::set))
         .isInstanceOf(ClientException.class);
     assertThat(file).doesNotExist();
@@ -151,7 +159,7 @@ class InterruptionTest {
     } finally {
       table = before;
     }
-    assertThat(directory).isDirectoryNotContaining("glob:**out.*");
+    assertThat(directory).isDirectoryNotContaining("glob:**" + name + ".*");
   }
 
   @Test
