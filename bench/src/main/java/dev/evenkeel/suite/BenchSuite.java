@@ -26,11 +26,12 @@ public final class BenchSuite {
   private static final String ROWS = "--rows=";
 
   private static final String PREDICTABILITY = "predictability";
+  private static final String WIDE = "wide";
 
   /// Parts that run without others, because they need other JVM options and an otherwise idle
   /// machine.
   private static final Set<String> ALONE =
-      Set.of(PREDICTABILITY, RealSize.SIZE, RealSize.JOBS, RealSize.JOBS_WITH_TLS);
+      Set.of(PREDICTABILITY, WIDE, RealSize.SIZE, RealSize.JOBS, RealSize.JOBS_WITH_TLS);
 
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =
@@ -153,7 +154,7 @@ public final class BenchSuite {
     if (!invalid.isEmpty()) {
       System.err.println(
           Text.of(
-              "bench: options are --quick, --only=PART,PART of %s, --only=predictability, --only=jobs, --only=size,"
+              "bench: options are --quick, --only=PART,PART of %s, --only=wide, --only=predictability, --only=jobs, --only=size,"
                   + " --rows=ROW,ROW and --commit=COMMIT; not %s",
               String.join(", ", suite.parts.keySet()), String.join(" ", invalid)));
       System.exit(2);
@@ -188,6 +189,8 @@ public final class BenchSuite {
         };
     if (chosen.contains(PREDICTABILITY)) {
       Predictability.measure(plan, rows, commit, save);
+    } else if (chosen.contains(WIDE)) {
+      Survey.measure(plan, rows, commit).forEach(save);
     } else if (!Collections.disjoint(chosen, ALONE)) {
       RealSize.measure(plan, chosen.iterator().next(), rows, commit, save);
     } else {

@@ -23,7 +23,7 @@ final class ChildProcess implements AutoCloseable {
   /// Field index in `/proc/<pid>/stat`, counted from the field after the command name.
   private static final int USER_TIME = 11;
 
-  private static final int SYSTEM_TIME = 12;
+  private static final int CHILDREN_USER_TIME = 13;
   private static final long END_SECONDS_MAX = 10;
 
   private final Process process;
@@ -73,9 +73,19 @@ final class ChildProcess implements AutoCloseable {
 
   /// Returns the user and system CPU time used so far by all threads.
   long cpuNanos() throws IOException {
-    String stat = Files.readString(proc("stat"), UTF_8);
+    return cpuNanos(proc("stat"), USER_TIME);
+  }
+
+  /// Returns the CPU time of all children that have exited.
+  static long endedCpuNanos() throws IOException {
+    return cpuNanos(Path.of("/proc/self/stat"), CHILDREN_USER_TIME);
+  }
+
+  /// @param userTime the field of a user time, which the system time follows
+  private static long cpuNanos(Path file, int userTime) throws IOException {
+    String stat = Files.readString(file, UTF_8);
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-    long ticks = Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]);
+    long ticks = Long.parseLong(fields[userTime]) + Long.parseLong(fields[userTime + 1]);
     return ticks * NANOS_PER_TICK;
   }
 

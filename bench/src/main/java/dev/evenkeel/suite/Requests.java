@@ -38,6 +38,12 @@ final class Requests {
         + "\"}";
   }
 
+  /// Returns a text of words, which depends only on the number.
+  static String words(int number, int length) {
+    int at = (int) (number * 7_919L % (LETTERS.length() - length));
+    return LETTERS.substring(at, at + length).replace('q', ' ').replace('x', ' ').replace('z', ',');
+  }
+
   static int random(int bound) {
     return ThreadLocalRandom.current().nextInt(bound);
   }

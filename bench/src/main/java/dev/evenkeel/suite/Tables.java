@@ -6,6 +6,8 @@ import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
 /// Fills and deletes tables, and waits for their changes.
@@ -31,6 +33,37 @@ final class Tables {
             / 1e3;
     delete(server, "written");
     return rate;
+  }
+
+  /// Sends the write requests for the numbers below `count` in batches, roughly in order.
+  ///
+  /// @param ports returns the port for each of the loaders
+  static void write(
+      IntUnaryOperator ports, int loaders, String table, int count, IntFunction<String> request)
+      throws IOException {
+    Concurrently.run(
+        0,
+        loaders,
+        loader -> {
+          try (Client client = new Client(() -> ports.applyAsInt(loader))) {
+            for (int i = loader * Requests.BATCH; i < count; i += loaders * Requests.BATCH) {
+              send(client, Requests.batch(table, i, request), 5);
+            }
+          }
+        });
+  }
+
+  /// Retries, because a cold or overloaded server can reject a batch.
+  private static void send(Client client, String batch, int retries) throws IOException {
+    try {
+      client.call("BatchWriteItem", batch);
+    } catch (IOException e) {
+      if (retries == 0) {
+        throw e;
+      }
+      Traffic.pause(Duration.ofSeconds(1));
+      send(client, batch, retries - 1);
+    }
   }
 
   static String named(String table) {

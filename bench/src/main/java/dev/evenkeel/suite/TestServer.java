@@ -44,11 +44,11 @@ final class TestServer {
       double[] plain = new double[Plan.PAIRS];
       double[] recoverable = new double[Plan.PAIRS];
       for (int pair = 0; pair < Plan.PAIRS; pair++) {
-        peer[pair] = Median.of(millis(CYCLES, () -> cycle(theirs, false)));
-        plain[pair] = Median.of(millis(CYCLES, () -> cycle(ours, false)));
+        peer[pair] = Median.of(millis(CYCLES, () -> cycle(theirs, ITEMS, false)));
+        plain[pair] = Median.of(millis(CYCLES, () -> cycle(ours, ITEMS, false)));
       }
       for (int round = 0; round < Plan.PAIRS; round++) {
-        recoverable[round] = Median.of(millis(CYCLES / 10, () -> cycle(ours, true)));
+        recoverable[round] = Median.of(millis(CYCLES / 10, () -> cycle(ours, ITEMS, true)));
       }
       double ratio = Median.ofRatios(plain, peer);
       double withRecovery = Median.of(recoverable) / Median.of(peer);
@@ -70,7 +70,7 @@ final class TestServer {
     }
   }
 
-  private static void cycle(Client client, boolean isRecoverable) throws IOException {
+  static void cycle(Client client, int items, boolean isRecoverable) throws IOException {
     client.call("CreateTable", table("cycled"));
     do {
       client.call("DescribeTable", NAME + "}");
@@ -80,7 +80,7 @@ final class TestServer {
           "UpdateContinuousBackups",
           NAME + ",\"PointInTimeRecoverySpecification\":{\"PointInTimeRecoveryEnabled\":true}}");
     }
-    for (int i = 0; i < ITEMS; i++) {
+    for (int i = 0; i < items; i++) {
       client.call("PutItem", NAME + ",\"Item\":" + item(i) + "}");
     }
     client.call("DeleteTable", NAME + "}");

@@ -184,31 +184,8 @@ final class Testbed implements AutoCloseable {
     Tables.awaitSlowly(server(), "ListTables", "{}", text -> !text.contains("\"" + table + "\""));
   }
 
-  /// Sends the write requests for the numbers below `count` in batches, roughly in order.
   void write(String table, int count, IntFunction<String> request) throws IOException {
-    Concurrently.run(
-        0,
-        LOADERS,
-        loader -> {
-          try (Client client = new Client(() -> ports.get(loader % ports.size()))) {
-            for (int i = loader * Requests.BATCH; i < count; i += LOADERS * Requests.BATCH) {
-              send(client, Requests.batch(table, i, request), 5);
-            }
-          }
-        });
-  }
-
-  /// Retries, because a cold or overloaded server can reject a batch.
-  private static void send(Client client, String batch, int retries) throws IOException {
-    try {
-      client.call("BatchWriteItem", batch);
-    } catch (IOException e) {
-      if (retries == 0) {
-        throw e;
-      }
-      Traffic.pause(SECOND);
-      send(client, batch, retries - 1);
-    }
+    Tables.write(loader -> ports.get(loader % ports.size()), LOADERS, table, count, request);
   }
 
   @Override

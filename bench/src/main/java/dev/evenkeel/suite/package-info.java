@@ -3,6 +3,7 @@
 ///
 /// [BenchSuite] runs these benchmarks. Each produces [Figure]s for the [Report].
 ///
+/// - [Survey]: every feature through every interface, worst first
 /// - [StartUp]: time to the first response, and resident memory
 /// - [SingleItem]: GetItem and PutItem against the ceiling, and their latency at half load
 /// - [Growth]: the same costs on a small and a large table
