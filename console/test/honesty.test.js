@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { afterEach, test } from 'node:test';
 import { call, createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, until } from './harness.js';
 
@@ -181,6 +182,18 @@ test('leaving while a table is emptied needs a confirmation', { skip }, async ()
   await (await asked).dismiss();
   await api('EvenkeelAdmin_1.ClearFaults');
   await status('Deleted 1 item');
+});
+
+test('a CSV export marks the digits that a spreadsheet would change', { skip }, async () => {
+  await createTable(endpoint, 'phones');
+  await api('PutItem', { TableName: 'phones', Item: { id: { S: '04000' }, phone: { S: '+351912345678' } } });
+  await visit('table/phones');
+  await button('Export…').click();
+  await page.getByLabel('Format').selectOption('CSV');
+  await page.getByText('is written as ="04000"').waitFor();
+  await inspect(page, 'export-csv');
+  const [download] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
+  assert.equal(readFileSync(await download.path(), 'utf8'), '\uFEFFid,phone\r\n"=""04000""","=""+351912345678"""\r\n');
 });
 
 test('a sign-out that fails hides the data, and says so', { skip }, async () => {

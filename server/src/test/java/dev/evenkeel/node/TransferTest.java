@@ -289,6 +289,19 @@ class TransferTest {
   }
 
   @Test
+  void leadingZerosAndPlusSignsSurviveASpreadsheetAndAnImport() throws IOException {
+    String item = "{\"country\":\"+351\",\"city\":\"Porto\",\"zip\":\"04000\"}";
+    List<String> before = imported(file("a.jsonl", item, UTF_8));
+    Path file = directory.resolve("b.csv");
+
+    assertThat(run("export", "places", file.toString())).isZero();
+
+    assertThat(file).content().endsWith("\"=\"\"+351\"\"\",Porto,\"=\"\"04000\"\"\"\r\n");
+    createTable();
+    assertThat(imported(file)).isEqualTo(before);
+  }
+
+  @Test
   void aTableWithoutItemsIsAnEmptyFile() throws IOException {
     assertThat(run("export", "places", directory.resolve("a.json").toString())).isZero();
     assertThat(directory.resolve("a.json")).content().isEqualTo("[\n]\n");

@@ -7,6 +7,7 @@ import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.transfer.ReadingOptions.Decimal;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A leading apostrophe marks a string that a spreadsheet would treat as a formula, or that an
 /// import would treat as another type. The apostrophe is not part of the value.
+///
+/// A spreadsheet that opens a CSV file turns the postal code `04000` into 4000, even in quotes, and
+/// displays any apostrophe. Such a string is therefore written as the formula `="04000"`.
 final class Cells {
   private static final String FORMULA = "=+-@\t\r";
 
@@ -33,6 +37,13 @@ final class Cells {
   private static final int MARKER_CHARS_MAX = 7;
 
   private static final Pattern SIGNED = Pattern.compile("[-+]?\\d+(\\.\\d+)?");
+
+  /// Among the [#SIGNED] strings, those with a plus sign, a leading or trailing zero, or more
+  /// digits than a spreadsheet displays. A string in a formula has at most 255 characters.
+  private static final Pattern REFORMATTED =
+      Pattern.compile("(?=.{1,255}$)(\\+.*|-?0\\d.*|.*\\..*0|.{12,})");
+
+  private static final Pattern LITERAL = Pattern.compile("=\"(" + SIGNED.pattern() + ")\"");
 
   private static final int BRIEF_CHARS = 60;
 
@@ -151,6 +162,10 @@ final class Cells {
 
   /// Returns a cell's text without its escape mark.
   static String text(String cell) {
+    Matcher literal = LITERAL.matcher(cell);
+    if (literal.matches()) {
+      return literal.group(1);
+    }
     return isMarked(cell) ? cell.substring(1) : cell;
   }
 
@@ -161,8 +176,11 @@ final class Cells {
   static String marked(String text, boolean isColumnAmbiguous) {
     boolean isFormula = needsMark(text) && kind(text) == Kind.TEXT;
     boolean isTyped = typed(text) != null;
-    return isFormula || isTyped || (isColumnAmbiguous && kind(text) != Kind.TEXT)
-        ? "'" + text
+    if (isFormula || isTyped || (isColumnAmbiguous && kind(text) != Kind.TEXT)) {
+      return "'" + text;
+    }
+    return SIGNED.matcher(text).matches() && REFORMATTED.matcher(text).matches()
+        ? "=\"" + text + '"'
         : text;
   }
 

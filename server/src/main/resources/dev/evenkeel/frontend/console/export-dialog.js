@@ -44,8 +44,9 @@ export function Export({ schema, request, selected, onClose }) {
       ${index.projection !== 'ALL' && html`<p class="not-known">The file has only the attributes that ${index.name}${' '}
         projects. Importing it into this table would remove the others.</p>`}
       <${Choice} label="Format" options=${FORMS} value=${form} onChange=${setForm} />
-      ${form === 'CSV' && html`<p class="muted">Strings that a spreadsheet would read as numbers or formulas get an
-        apostrophe, which an import removes.</p>`}
+      ${form === 'CSV' && html`<p class="muted">A string such as 04000 is written as <code>="04000"</code>, so that a
+        spreadsheet keeps its digits. Strings that look like formulas, and string columns that look numeric, get a visible
+        apostrophe. An import removes both marks. A spreadsheet may still reformat dates and long numbers.</p>`}
       <${Problem} error=${work.error} />
       ${work.busy && html`<p class="muted" role="status">Exporting… ${count(read || selected.length, 'item')} read</p>`}
       <div class="actions">

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,24 @@ class CellsTest {
   void stringsSurviveARoundTrip(String text) {
     assertThat(Cells.text(Cells.marked(text, false))).isEqualTo(text);
     assertThat(Cells.text(Cells.marked(text, true))).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"04000", "+351912345678", "-07", "1.10", "123456789012"})
+  void digitsThatASpreadsheetWouldReformatBecomeAFormula(String text) {
+    String cell = "=\"" + text + "\"";
+
+    assertThat(Cells.marked(text, false)).isEqualTo(cell);
+    assertThat(Cells.text(cell)).isEqualTo(text);
+    assertThat(Cells.text(Cells.marked(cell, false))).isEqualTo(cell);
+  }
+
+  @Test
+  void otherDigitsAndFormulasStayAsTheyAre() {
+    for (String text : List.of("0", "10", "0.5", "12345678901", "0".repeat(256))) {
+      assertThat(Cells.marked(text, false)).isEqualTo(text);
+    }
+    assertThat(Cells.text("=\"a\"")).isEqualTo("=\"a\"");
   }
 
   @Test
