@@ -82,6 +82,8 @@ test('changes nothing before a dry run is confirmed', { skip }, async () => {
   await page.button('Keep node 3…').click();
   await page.button('Keep').click();
   await page.button('Drain node 3…').waitFor();
+  await card('Jobs').getByRole('cell', { name: 'Cancelled', exact: true }).waitFor();
+  await inspect(page, 'cancelled-drain');
 });
 
 test('scrubs a table, and restores it to a point in time', { skip }, async () => {

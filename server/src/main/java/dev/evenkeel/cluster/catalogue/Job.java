@@ -25,7 +25,12 @@ public record Job(
     /// Moves all replicas off a node.
     DRAIN,
     /// Replaces the replicas of a lost node.
-    REPAIR
+    REPAIR;
+
+    /// Returns the name that is stored and displayed.
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /// The status of a job.
@@ -63,9 +68,8 @@ public record Job(
   }
 
   JobStatus status() {
-    String label = kind.name().toLowerCase(Locale.ROOT);
     JobStatus status =
-        new JobStatus(number, label, subject, state, done, total, sinceMillis, reason);
+        new JobStatus(number, kind.label(), subject, state, done, total, sinceMillis, reason);
     return kind == Kind.MOVE && total > 0
         ? status.with(new JobStatus.Amount("move " + number, (double) done / total, total, 0))
         : status;

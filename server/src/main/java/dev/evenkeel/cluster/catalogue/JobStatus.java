@@ -47,6 +47,13 @@ public record JobStatus(
     this(number, kind, subject, state, done, total, sinceMillis, reason, null, 0);
   }
 
+  /// Whether an operator has undone the operation, which is the only way for a drain to fail. This
+  /// is not a state of its own, because release 0.6.0 stops at an unknown stored state, and its CLI
+  /// would report the drain as complete.
+  public boolean isCancelled() {
+    return state == State.FAILED && kind.equals(Job.Kind.DRAIN.label());
+  }
+
   public JobStatus with(Amount next) {
     return new JobStatus(
         number, kind, subject, state, done, total, sinceMillis, reason, next, retryMillis);

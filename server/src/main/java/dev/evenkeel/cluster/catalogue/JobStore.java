@@ -121,7 +121,7 @@ public final class JobStore implements JobSource {
   private static AttributeValue encodeJob(Job job) {
     return new ItemFields()
         .put("job", job.number())
-        .put("kind", job.kind().name().toLowerCase(Locale.ROOT))
+        .put("kind", job.kind().label())
         .put("table", job.subject().table())
         .put("partition", job.subject().partition())
         .put("from", job.subject().from())

@@ -257,6 +257,7 @@ public final class JobOperations {
         job.total(),
         Instant.ofEpochMilli(sinceMillis).toString(),
         reason,
+        job.isCancelled() ? true : null,
         activity.isPaused,
         activity.nextMillis > 0 ? Instant.ofEpochMilli(activity.nextMillis).toString() : null,
         hasSize ? activity.bytes.doneBytes() : null,

@@ -224,6 +224,7 @@ public final class RegionStatus {
         job.total(),
         Instant.ofEpochMilli(job.sinceMillis()).toString(),
         JsonOut.singleLine(job.reason()),
+        job.isCancelled() ? true : null,
         null,
         null,
         null,

@@ -12,10 +12,11 @@ public record JobList(String pace, String paceUntil, @JsonRecords.Named("Jobs") 
   /// The response to `SetJobPace`.
   public record Pace(String pace, String paceUntil) {}
 
-  /// A running or recently finished job. `/status` omits the optional members, and `ListJobs` those
-  /// that are unknown.
+  /// A running or recently finished job. `/status` omits the optional members other than
+  /// `cancelled`, and `ListJobs` those that are unknown.
   ///
   /// @param partition empty if the job is not about one partition
+  /// @param cancelled present and true if the job has failed only because an operator undid it
   /// @param nextAttempt when a failed or automatically paused job runs again
   public record Job(
       long job,
@@ -29,6 +30,7 @@ public record JobList(String pace, String paceUntil, @JsonRecords.Named("Jobs") 
       long total,
       String since,
       String reason,
+      @Nullable Boolean cancelled,
       @Nullable Boolean paused,
       @Nullable String nextAttempt,
       @Nullable Long doneBytes,
@@ -50,6 +52,14 @@ public record JobList(String pace, String paceUntil, @JsonRecords.Named("Jobs") 
 
     public boolean isPaused() {
       return paused != null && paused;
+    }
+
+    /// Returns the state to show to an operator.
+    public String shownState() {
+      if (cancelled != null && cancelled) {
+        return "cancelled";
+      }
+      return isPaused() ? "paused" : state;
     }
   }
 }

@@ -21,7 +21,7 @@ final class JobLines {
           List.of(
               job.job() == 0 ? "-" : Long.toString(job.job()),
               describe(job),
-              job.isPaused() ? "paused" : job.state(),
+              job.shownState(),
               progress(job),
               rate(job),
               timeLeft(job.secondsLeft()),

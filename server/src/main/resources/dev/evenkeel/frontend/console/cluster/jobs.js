@@ -17,11 +17,14 @@ export function Jobs({ cached }) {
   const jobs = result?.Jobs ?? cached;
   return html`<${Card} title="Jobs" note=${result?.paceUntil && `${PACES[result.pace]} until ${moment(result.paceUntil)}`}>
     <${Table} label="Jobs" empty="No jobs." headings=${['Job', 'Subject', 'State', 'Progress', 'Rate', 'Time left', 'Started', 'Reason']}
-      rows=${jobs.map((job) => [words(job.kind), subject(job), job.paused ? 'Paused' : words(job.state), progress(job),
+      rows=${jobs.map((job) => [words(job.kind), subject(job), stateOf(job), progress(job),
         job.bytesPerSecond >= 0 && `${size(job.bytesPerSecond)}/s`, job.secondsLeft >= 0 && timeLeft(job.secondsLeft),
         moment(job.since), html`<span class="wrap">${job.reason}</span>`])} />
   </${Card}>`;
 }
+
+/** @param {any} job */
+const stateOf = ({ cancelled, paused, state }) => (cancelled ? 'Cancelled' : paused ? 'Paused' : words(state));
 
 /** @param {any} job */
 function subject({ table, partition, from, to }) {

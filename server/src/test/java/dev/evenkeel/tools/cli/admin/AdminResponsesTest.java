@@ -66,6 +66,14 @@ class AdminResponsesTest {
         + "','done':1,'total':2,'since':'','reason':'disk full','added':true}]";
   }
 
+  @Test
+  void aDrainThatWasUndoneIsListedAsCancelled() throws IOException {
+    String jobs = listJobs("failed").replace("'state'", "'cancelled':true,'state'");
+
+    assertThat(run("jobs", jobs)).isZero();
+    assertThat(output.toString(UTF_8)).contains("cancelled").doesNotContain("failed");
+  }
+
   private static String listJobs(String state) {
     return "{'pace':'normal','paceUntil':'','Jobs':" + jobs(state) + "}";
   }
