@@ -105,6 +105,9 @@ test('shows the loss of a zone', { skip }, async () => {
   await kill(nodes[2]);
   await verdict('At risk');
   await card('Zone c').getByText('under-replicated').waitFor();
+  await card('Health').getByRole('listitem').first().getByText('Start the node: node 3 is missing').waitFor();
+  await card('Jobs').getByText('no other node can take').waitFor();
+  assert.equal(await page.getByText('rebuilt on other nodes').count(), 0);
   await inspect(page, 'zone-lost');
   await visit('table/orders/partitions');
   await page.getByText('3 (c) unreachable').or(page.getByText('log only')).first().waitFor();

@@ -10,6 +10,7 @@ import dev.evenkeel.control.membership.Survey;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.storagenode.ZonePlacement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,6 +50,9 @@ final class HealthAssessment {
 
   /// The groups that wait for a missing node instead of replacing its replica, by its identity.
   private final SortedMap<Long, SortedSet<Long>> awaited = new TreeMap<>();
+
+  /// The identities in `awaited` that have a replica which no other node can take.
+  private final Set<Long> irreplaceable = new HashSet<>();
 
   /// The unavailable groups that have a quorum of writable replicas, but no leader yet.
   private final Set<Long> electing = new HashSet<>();
@@ -129,6 +133,9 @@ final class HealthAssessment {
       long node = member.awaited();
       if (!survey.nodes().containsKey(node)) {
         awaited.computeIfAbsent(node, _ -> new TreeSet<>()).add(group.number());
+        if (!new ZonePlacement(zones).canReplace(configuration, member, survey.nodes().keySet())) {
+          irreplaceable.add(node);
+        }
         continue;
       }
       if (!inventory(node).isWritable()) {
@@ -173,8 +180,10 @@ final class HealthAssessment {
     incomplete.values().forEach(passing::addAll);
     awaited.forEach((node, groups) -> {
       Optional<HealthProblems.Absence> absence = absences.apply(node);
-      absence.ifPresent(
-          each -> waits.add(HealthProblems.absent(NodeIdentity.node(node), each, groups)));
+      absence.ifPresent(each ->
+          waits.add(
+              HealthProblems.absent(
+                  NodeIdentity.node(node), each, groups, !irreplaceable.contains(node))));
       (absence.isPresent() ? passing : overdue).addAll(groups);
     });
     passing.removeAll(overdue);

@@ -70,17 +70,20 @@ public final class HealthProblems {
   /// @param isRestart whether the node has permission to stop
   record Absence(boolean isRestart, Instant until) {}
 
-  static Problem absent(int node, Absence absence, SortedSet<Long> groups) {
+  /// @param canRebuild whether other nodes can take the replicas once the wait has ended
+  static Problem absent(int node, Absence absence, SortedSet<Long> groups, boolean canRebuild) {
+    String state = "node " + node + (absence.isRestart ? " is restarting" : " is missing");
+    String outlook =
+        canRebuild
+            ? "; its replicas of "
+                + text(groups)
+                + " are rebuilt on other nodes only if it has not returned by "
+                + absence.until.truncatedTo(ChronoUnit.SECONDS)
+            : ", and no other node can take its replicas of " + text(groups);
     return new Problem(
         WAIT_FOR + "node " + node,
         "waiting",
-        "node "
-            + node
-            + (absence.isRestart ? " is restarting" : " is missing")
-            + "; its replicas of "
-            + text(groups)
-            + " are rebuilt on other nodes only if it has not returned by "
-            + absence.until.truncatedTo(ChronoUnit.SECONDS),
+        (canRebuild || absence.isRestart ? "" : "start the node: ") + state + outlook,
         "no group waits for node " + node + " any more");
   }
 

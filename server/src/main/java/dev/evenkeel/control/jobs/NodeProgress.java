@@ -87,7 +87,7 @@ public record NodeProgress(
             region.peers().time().wallMillis())
         .forEach(all::add);
     for (StorageNode node : region.localNodes()) {
-      all.addAll(NodeWaits.readings(node, region.peers().time().wallMillis()));
+      all.addAll(NodeWaits.readings(node, region.zones(), region.peers().time().wallMillis()));
       List<Rebuild> rebuilds = new ArrayList<>();
       for (StorageReplica replica : node.replicas()) {
         @Nullable Table table = region.catalogue().owner(replica.partition().table());

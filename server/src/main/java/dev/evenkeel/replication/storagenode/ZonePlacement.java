@@ -61,6 +61,12 @@ public record ZonePlacement(Zones zones) {
     return lowestPenalty == Integer.MAX_VALUE ? Optional.empty() : Optional.of(best);
   }
 
+  /// Whether one of the nodes stands in for a missing member, or could replace it.
+  public boolean canReplace(Configuration configuration, Member member, Collection<Long> nodes) {
+    return nodes.contains(member.node())
+        || spare(0, configuration, member.node(), nodes, 0).isPresent();
+  }
+
   /// Returns the nodes that need a copy of a split parent, whose membership never changes. Together
   /// with the remaining members they make three nodes in three zones, if the region has that many.
   ///

@@ -483,8 +483,8 @@ class StandInTest {
     calls.sleep(WAIT - 5 * SECOND);
 
     assertThat(calls.ok("ListJobs", "{}").body() + calls.ok("DescribeHealth", "{}").body())
-        .contains("\"kind\":\"wait\"", "is missing")
-        .doesNotContain("add a node");
+        .contains("\"kind\":\"wait\"", "is missing", "start the node", "the node must return")
+        .doesNotContain("add a node", "rebuilt on other nodes");
     calls.sleep(10 * SECOND);
     assertThat(calls.ok("ListJobs", "{}").body()).contains("add a node").doesNotContain("\"wait\"");
     assertThat(calls.ok("DescribeHealth", "{}").body()).contains("add a node");
