@@ -91,6 +91,11 @@ test('scrubs a table, and restores it to a point in time', { skip }, async () =>
   await page.button('Scrub orders…').click();
   await page.button('Scrub').click();
   await card('Tables').getByRole('row', { name: /^orders \d{4}-/ }).waitFor();
+  await page.button('Scrub sessions…').click();
+  await page.button('Scrub').click();
+  await card('Tables').getByRole('row', { name: /^sessions \d{4}-/ }).waitFor();
+  await page.reload();
+  await card('Tables').getByRole('row', { name: /^orders \d{4}-/ }).waitFor();
   await inspect(page, 'verification');
   await page.button('Restore orders to a point in time…').click();
   await page.getByText('The new table orders-restored gets the items').waitFor();

@@ -22,6 +22,7 @@ public final class ScrubStore {
   public static final String METER = "scrub";
 
   private static final int FINDINGS_MAX = 50;
+  private static final int TABLE_RUNS_MAX = 500;
 
   private static final Codec<Verified> VERIFIED =
       new Codec<>(
@@ -29,10 +30,14 @@ public final class ScrubStore {
               new ItemFields()
                   .put("partitions", it.partitionsMillis)
                   .put("archive", it.archiveMillis)
-                  .put("archived", it.withArchive),
+                  .put("archived", it.withArchive)
+                  .put("tables", it.tables.isEmpty() ? null : it.tables, TableRun::encodeAll),
           item ->
               new Verified(
-                  item.number("partitions"), item.number("archive"), item.number("archived")));
+                  item.number("partitions"),
+                  item.number("archive"),
+                  item.number("archived"),
+                  item.has("tables") ? item.list("tables", TableRun::decode) : List.of()));
 
   private static final Codec<List<ScrubFinding>> FINDINGS =
       new Codec<>(
@@ -67,15 +72,51 @@ public final class ScrubStore {
   /// @param partitionsMillis the start of the latest such run
   /// @param archiveMillis the start of the latest such run that included the archive
   /// @param withArchive the number of partitions that this run compared with the archive
-  public record Verified(long partitionsMillis, long archiveMillis, long withArchive) {
-    /// @param run a run over all tables in which every check succeeded
+  /// @param tables the latest such run of each table that was scrubbed on its own after
+  ///   `partitionsMillis`, oldest first
+  public record Verified(
+      long partitionsMillis, long archiveMillis, long withArchive, List<TableRun> tables) {
+    /// @param run a run over all tables or one whole table, in which every check succeeded
     public Verified after(ScrubRun run) {
       long started = run.startedMillis();
+      if (!run.scope().isAll()) {
+        return with(new TableRun(run.scope().table(), started));
+      }
       boolean isArchiveNewer = run.scope().task().withArchive() && started > archiveMillis;
       return new Verified(
           Math.max(partitionsMillis, started),
           isArchiveNewer ? started : archiveMillis,
-          isArchiveNewer ? run.counts().withArchive() : withArchive);
+          isArchiveNewer ? run.counts().withArchive() : withArchive,
+          tables.stream().filter(each -> each.startedMillis > started).toList());
+    }
+
+    private Verified with(TableRun run) {
+      List<TableRun> next = new ArrayList<>(tables);
+      next.removeIf(each -> each.table == run.table);
+      if (next.size() >= TABLE_RUNS_MAX) {
+        next.removeFirst();
+      }
+      next.add(run);
+      return new Verified(partitionsMillis, archiveMillis, withArchive, List.copyOf(next));
+    }
+  }
+
+  /// A run that found one table intact.
+  ///
+  /// @param table the table's ID
+  public record TableRun(long table, long startedMillis) {
+    private static AttributeValue encodeAll(List<TableRun> runs) {
+      return new AttributeValue.L(
+          runs.stream()
+              .map(each ->
+                  ItemFields.tuple(
+                      AttributeValue.N.of(each.table), AttributeValue.N.of(each.startedMillis)))
+              .toList());
+    }
+
+    private static TableRun decode(AttributeValue value) {
+      List<AttributeValue> tuple = ItemFields.asList(value);
+      return new TableRun(ItemFields.asNumber(tuple.get(0)), ItemFields.asNumber(tuple.get(1)));
     }
   }
 
@@ -155,7 +196,7 @@ public final class ScrubStore {
     this.catalogue = catalogue;
     this.cycle = new Cached<>("scrub-cycle", ScrubRun.CODEC, ScrubRun.NONE);
     this.request = new Cached<>("scrub-request", ScrubRun.CODEC, ScrubRun.NONE);
-    this.verified = new Cached<>("scrub-verified", VERIFIED, new Verified(0, 0, 0));
+    this.verified = new Cached<>("scrub-verified", VERIFIED, new Verified(0, 0, 0, List.of()));
     this.findings = new Cached<>("scrub-findings", FINDINGS, List.of());
     this.files = new Cached<>("scrub-files", FILES, List.of());
     this.claim = new SystemRecord<>(items, "scrub-claim", CLAIM);

@@ -16,6 +16,8 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -75,11 +77,20 @@ public record ScrubStatus(
   /// Writes the status into the current object.
   StatusReport.Scrub describe() {
     ScrubRun request = store.request().cached();
+    ScrubStore.Verified verified = store.verified().cached();
+    Map<String, String> tables = new TreeMap<>();
+    verified
+        .tables()
+        .forEach(
+            each -> tables.put(name(each.table()), ScrubOperations.time(each.startedMillis())));
+    // Deleted tables have no name.
+    tables.remove("");
     return new StatusReport.Scrub(
         interval.get().isZero() ? "off" : "on",
         ScrubOperations.time(verifiedMillis()),
         ageSeconds(),
-        ScrubOperations.time(store.verified().cached().partitionsMillis()),
+        ScrubOperations.time(verified.partitionsMillis()),
+        tables,
         ScrubOperations.describe(store.cycle().cached(), null, null),
         ScrubOperations.describe(
             request, request.scope().group() == 0 ? name(request.scope().table()) : "", null),

@@ -2,6 +2,7 @@ package dev.evenkeel.data.admin;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The response to `GET /status`: one process's view of its region. Long lists are truncated, but
@@ -113,11 +114,14 @@ public record StatusReport(
 
   /// @param schedule `on` or `off`
   /// @param verified the time of the oldest verification, or empty if some data has none
+  /// @param tablesVerified the time for each table that was verified on its own after
+  ///   `partitionsVerified`, by name; missing before release 0.7.0
   public record Scrub(
       String schedule,
       String verified,
       long ageSeconds,
       String partitionsVerified,
+      @Nullable Map<String, String> tablesVerified,
       ScrubReport.Run cycle,
       ScrubReport.Run request,
       List<ScrubReport.Finding> findings) {}

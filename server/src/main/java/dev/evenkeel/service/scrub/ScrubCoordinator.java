@@ -380,9 +380,7 @@ final class ScrubCoordinator {
                   && (each.state() == ScrubFinding.State.REPAIRING
                       || each.millis() < now.startedMillis())
                   && (withArchive || each.kind() != ScrubFinding.Kind.ARCHIVE));
-      if (scope.isAll()) {
-        context.store().verified().update(before -> before.after(now));
-      }
+      context.store().verified().update(before -> before.after(now));
     }
     return now.ended(context.nowMillis());
   }

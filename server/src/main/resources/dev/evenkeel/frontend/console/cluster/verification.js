@@ -89,13 +89,14 @@ function Archive({ behindSeconds, rehearsed, compared, problem, full, disaster }
  *
  * @param {any} table a description @param {any} scrubbed the member `scrub` of `/status`
  */
-function lastScrubbed(table, { partitionsVerified, request, findings }) {
+function lastScrubbed(table, { partitionsVerified, tablesVerified = {}, request, findings }) {
   const { TableName } = table;
   if (findings.some((/** @type {any} */ each) => each.table === TableName && each.state !== 'resolved')) {
     return html`<${Badge} tone="bad">Open finding</${Badge}>`;
   }
+  // A leader of release 0.6.0 records only the latest request.
   const isClean = request.table === TableName && !request.running && request.different + request.notCompared === 0;
-  const times = [isClean && request.started,
+  const times = [isClean && request.started, Object.hasOwn(tablesVerified, TableName) && tablesVerified[TableName],
     Date.parse(partitionsVerified) >= table.CreationDateTime * 1000 && partitionsVerified].filter(Boolean).sort();
   return times.length > 0 ? moment(times[times.length - 1]) : html`<span class="muted">Not yet</span>`;
 }
