@@ -18,6 +18,8 @@ const get = async (TableName, id) =>
   (await api('GetItem', { TableName, Key: { id: { S: id } }, ConsistentRead: true })).Item;
 const status = (text) => page.getByRole('status').filter({ hasText: text }).first().waitFor();
 
+const startedMillis = Date.now();
+
 if (!skip) {
   evenkeel('start', '--in-memory', '--port', new URL(endpoint).port);
   await until(() => api('ListTables'));
@@ -194,6 +196,16 @@ test('a CSV export marks the digits that a spreadsheet would change', { skip }, 
   await inspect(page, 'export-csv');
   const [download] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
   assert.equal(readFileSync(await download.path(), 'utf8'), '\uFEFFid,phone\r\n"=""04000""","=""+351912345678"""\r\n');
+});
+
+test('a list that began during the period says since when it is recorded', { skip }, async () => {
+  for (const path of ['slow', 'overview?minutes=1440']) {
+    await visit(path);
+    const [time] = (await page.getByText(/^Recorded since/).innerText()).match(/\d\d:\d\d:\d\d/);
+    const seconds = Array.from({ length: (Date.now() - startedMillis) / 1000 + 2 }, (_, at) => startedMillis + 1000 * at);
+    assert.ok(seconds.some((millis) => new Date(millis).toTimeString().startsWith(time)), time);
+    await inspect(page, `recorded-since-${path.split('?')[0]}`);
+  }
 });
 
 test('a sign-out that fails hides the data, and says so', { skip }, async () => {

@@ -20,7 +20,9 @@ public sealed interface SlowRequestMessage extends NodeMessage {
 
   /// @param causes of all matching requests, whether or not they are listed
   /// @param missing the numbers of the processes that could not be queried
-  record Found(List<Listed> requests, List<CauseCount> causes, List<Integer> missing)
+  /// @param sinceMillis earlier requests may be missing; 0 if this is unknown, as in release 0.6.0
+  record Found(
+      List<Listed> requests, List<CauseCount> causes, List<Integer> missing, long sinceMillis)
       implements SlowRequestMessage {}
 
   /// One request. Other processes only sort it and pass it on, so a release can add members.

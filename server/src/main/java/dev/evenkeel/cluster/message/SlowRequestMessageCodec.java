@@ -24,17 +24,21 @@ final class SlowRequestMessageCodec {
     switch (message) {
       case Find(var id, var table, long seconds, int limit, boolean regionWide) ->
           body.text(id).text(table).int64(seconds).varint(limit).bool(regionWide);
-      case Found(var requests, var causes, var missing) ->
-          body.list(requests, each -> body.int64(each.millis()).text(each.json()))
-              .list(
-                  causes,
-                  each ->
-                      body.text(each.cause())
-                          .varint(each.node())
-                          .int64(each.requests())
-                          .int64(each.longestNanos())
-                          .text(each.message()))
-              .list(missing, body::varint);
+      case Found(var requests, var causes, var missing, long sinceMillis) -> {
+        body.list(requests, each -> body.int64(each.millis()).text(each.json()))
+            .list(
+                causes,
+                each ->
+                    body.text(each.cause())
+                        .varint(each.node())
+                        .int64(each.requests())
+                        .int64(each.longestNanos())
+                        .text(each.message()))
+            .list(missing, body::varint);
+        if (sinceMillis != 0) {
+          body.int64(sinceMillis);
+        }
+      }
     }
     MessageFields.kind(message instanceof Find ? FIND : FOUND, body.finish(), out);
   }
@@ -49,6 +53,7 @@ final class SlowRequestMessageCodec {
             in.list(
                 max,
                 () -> new CauseCount(in.text(), in.varint(), in.int64(), in.int64(), in.text())),
-            in.list(max, in::varint));
+            in.list(max, in::varint),
+            in.hasMore() ? in.int64() : 0);
   }
 }

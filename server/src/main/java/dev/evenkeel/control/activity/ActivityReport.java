@@ -40,7 +40,13 @@ public record ActivityReport(
         .number("toMillis", end * Activity.INTERVAL_MILLIS)
         .array("intervals");
     intervals().headMap(end).values().forEach(each -> write(each, out.object()).end());
-    out.endArray().array("events");
+    out.endArray();
+    views.stream()
+        .mapToLong(ActivityView::eventsSinceMillis)
+        .filter(millis -> millis != 0)
+        .min()
+        .ifPresent(millis -> out.number("eventsSinceMillis", millis));
+    out.array("events");
     for (ActivityView.Event event : events()) {
       out.object()
           .number("millis", event.millis())

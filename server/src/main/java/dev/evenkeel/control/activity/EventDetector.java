@@ -42,6 +42,7 @@ public final class EventDetector {
   }
 
   public void poll() {
+    timeline.onWatching();
     long previous = polledMillis;
     polledMillis = region.peers().time().monotonicMillis();
     // Just after a pause of this process, all others seem unreachable.

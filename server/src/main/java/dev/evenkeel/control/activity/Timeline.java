@@ -13,6 +13,7 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The activity and the events of the last hour, as one monitor has seen them. Thread-safe.
@@ -32,6 +33,9 @@ public final class Timeline {
           Comparator.comparingLong(ActivityView.Event::millis)
               .thenComparing(ActivityView.Event::message));
   private final Map<String, String> releases = new ConcurrentSkipListMap<>();
+
+  /// Earlier events may be missing. It is 0 until this process has watched for events.
+  private final AtomicLong eventsSinceMillis = new AtomicLong();
 
   /// @param time the region clock
   public Timeline(Clock time, RetentionLimits retention) {
@@ -55,14 +59,20 @@ public final class Timeline {
     }
   }
 
+  /// Signals that this process watches for events.
+  void onWatching() {
+    eventsSinceMillis.compareAndSet(0, time.wallMillis());
+  }
+
   void record(String kind, long table, String message) {
     add(new ActivityView.Event(time.wallMillis(), kind, table, message));
   }
 
   private void add(ActivityView.Event event) {
     events.add(event);
-    if (events.size() > EVENTS_MAX) {
-      events.pollFirst();
+    ActivityView.@Nullable Event dropped = events.size() > EVENTS_MAX ? events.pollFirst() : null;
+    if (dropped != null) {
+      eventsSinceMillis.accumulateAndGet(dropped.millis(), Math::max);
     }
   }
 
@@ -73,6 +83,10 @@ public final class Timeline {
     other.intervals().stream()
         .filter(each -> each.interval() < latest)
         .forEach(each -> intervals.merge(each.interval(), each, Activity::moreComplete));
+    if (other.eventsSinceMillis() != 0) {
+      eventsSinceMillis.accumulateAndGet(
+          other.eventsSinceMillis(), (own, adopted) -> own == 0 ? adopted : Math.min(own, adopted));
+    }
     other.events().forEach(this::add);
     other.releases().forEach(releases::putIfAbsent);
   }
@@ -87,6 +101,7 @@ public final class Timeline {
             .map(each -> resource == EVERYTHING ? each : each.only(resource))
             .toList(),
         List.copyOf(events),
-        new TreeMap<>(releases));
+        new TreeMap<>(releases),
+        eventsSinceMillis.get());
   }
 }

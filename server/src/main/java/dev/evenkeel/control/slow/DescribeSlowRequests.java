@@ -38,8 +38,11 @@ public record DescribeSlowRequests(SlowRequestCollector collector, Supplier<Dura
                 in.get(SINCE, Long.MAX_VALUE),
                 in.get(LIMIT, LIMIT_DEFAULT),
                 !in.get(LOCAL, false)));
-    JsonOut out =
-        JsonOut.start().number("thresholdMillis", threshold.get().toMillis()).array("causes");
+    JsonOut out = JsonOut.start().number("thresholdMillis", threshold.get().toMillis());
+    if (found.sinceMillis() != 0) {
+      out.number("recordedSinceMillis", found.sinceMillis());
+    }
+    out.array("causes");
     for (SlowRequestMessage.CauseCount each : found.causes()) {
       out.object()
           .string("cause", each.cause())

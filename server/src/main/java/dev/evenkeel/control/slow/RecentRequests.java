@@ -31,6 +31,9 @@ final class RecentRequests {
   /// The longest request in `waiting` while that is full, otherwise −1.
   private volatile long barNanos = -1;
 
+  /// When the latest request that is no longer kept has finished, since the epoch; 0 for none.
+  private volatile long evictedMillis;
+
   record Diagnosed(SlowRequest slow, Cause cause) {
     long nanos() {
       return slow.request().nanos();
@@ -76,13 +79,17 @@ final class RecentRequests {
         barNanos = -1;
         kept.add(each);
         if (kept.size() > keptMax) {
-          kept.removeFirst();
+          evictedMillis = kept.removeFirst().slow.millis();
         }
       }
     } finally {
       lock.unlock();
     }
     return settled;
+  }
+
+  long evictedMillis() {
+    return evictedMillis;
   }
 
   /// Returns all requests. The newest have a preliminary diagnosis.

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -52,6 +53,7 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
 
   private final LocalNodes nodes;
   private final LongSupplier clock;
+  private final long startedNanos;
   private final Supplier<Duration> threshold;
   private final List<LatencyHistogram> stages;
   private final Map<Kind, Channel> channels = new EnumMap<>(Kind.class);
@@ -73,6 +75,7 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
       int keptMax) {
     this.nodes = nodes;
     this.clock = clock::monotonicNanos;
+    this.startedNanos = clock.monotonicNanos();
     this.threshold = threshold;
     this.stages =
         Stage.ALL.stream()
@@ -231,7 +234,17 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
                     each.nanos(),
                     each.cause().message()))
             .toList(),
-        List.of());
+        List.of(),
+        recordedSinceMillis(now));
+  }
+
+  /// The records begin with the start of the process, and newer ones displace the oldest.
+  private long recordedSinceMillis(long now) {
+    long started =
+        nodes.peers().time().wallMillis() - TimeUnit.NANOSECONDS.toMillis(now - startedNanos);
+    return channels.values().stream()
+        .mapToLong(each -> each.recent.evictedMillis())
+        .reduce(started, Math::max);
   }
 
   /// Logs the last requests, which a stop may have delayed.

@@ -114,6 +114,9 @@ public record SlowRequestCollector(RegionView region, RequestRecorder recorder, 
         causes.values().stream()
             .sorted(Comparator.comparingLong(CauseCount::requests).reversed())
             .toList(),
-        missing);
+        missing,
+        parts.stream().anyMatch(part -> part.sinceMillis() == 0)
+            ? 0
+            : parts.stream().mapToLong(Found::sinceMillis).max().orElseThrow());
   }
 }

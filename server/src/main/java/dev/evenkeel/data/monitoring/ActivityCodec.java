@@ -60,6 +60,9 @@ public final class ActivityCodec {
         each ->
             out.int64(each.millis()).text(each.kind()).int64(each.table()).text(each.message()));
     out.list(view.releases().entrySet(), each -> out.text(each.getKey()).text(each.getValue()));
+    if (view.eventsSinceMillis() != 0) {
+      out.int64(view.eventsSinceMillis());
+    }
   }
 
   public static ActivityView view(WireReader in) throws IOException {
@@ -71,6 +74,6 @@ public final class ActivityCodec {
     for (int i = in.count(); i > 0; i--) {
       releases.put(in.text(), in.text());
     }
-    return new ActivityView(intervals, events, releases);
+    return new ActivityView(intervals, events, releases, in.hasMore() ? in.int64() : 0);
   }
 }

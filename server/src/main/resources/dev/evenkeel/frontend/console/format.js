@@ -41,3 +41,7 @@ export function moment(time) {
   const date = new Date(time);
   return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', ' ');
 }
+
+/** The local time, with the date unless it is today. @param {number} millis */
+export const recent = (millis) =>
+  (new Date(millis).toDateString() === new Date().toDateString() ? clock(millis) : moment(millis));

@@ -1,7 +1,7 @@
 // Components and hooks that several views share.
 
 import { html, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from './vendor/preact.js';
-import { amount, capitalized, moment } from './format.js';
+import { amount, capitalized, moment, recent } from './format.js';
 
 /**
  * The state of an asynchronous task, and the functions that control it.
@@ -184,6 +184,15 @@ export const OnOff = ({ on }) => html`<${Badge} tone=${on ? 'good' : 'unknown'}>
 export const Message = ({ text }) => html`<span>${capitalized(text)
   .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => moment(time)).split(/'(evenkeel [^']*)'/)
   .map((part, at) => (at % 2 === 1 ? html`<code>${part}</code>` : part))}</span>`;
+
+/**
+ * An empty list looks like a quiet period, so this says when the records cover only a part of it.
+ *
+ * @param {{ millis: number | undefined, from: number, reason: string }} props `millis` is the start of the records, if
+ *   it is known, and `from` is the start of the period
+ */
+export const RecordedSince = ({ millis, from, reason }) => (millis === undefined || millis > from)
+  && html`<p class="muted"><strong>${millis ? `Recorded since ${recent(millis)}.` : 'Records may be missing.'}</strong> ${reason}</p>`;
 
 /**
  * Splits a list into pages, so that a long one costs no more to show.

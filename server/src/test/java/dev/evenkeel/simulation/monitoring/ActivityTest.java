@@ -75,6 +75,32 @@ class ActivityTest {
   }
 
   @Test
+  void recordsBeginAgainOnlyWhenTheyAreLost() {
+    observed.calls.sleep(MINUTE);
+    long events = Responses.number(report("").get("eventsSinceMillis"));
+    long requests = requestsSince();
+    assertThat(List.of(events, requests)).allMatch(millis -> millis > 0);
+
+    for (ZonedNode node : observed.nodes) {
+      node.restartGracefully();
+      observed.calls.sleep(MINUTE);
+    }
+    assertThat(Responses.number(report("").get("eventsSinceMillis"))).isEqualTo(events);
+    assertThat(requestsSince()).isGreaterThan(requests + 120_000);
+
+    observed.nodes.forEach(ZonedNode::stop);
+    observed.nodes.forEach(node -> node.resume(false));
+    observed.calls.sleep(MINUTE);
+    assertThat(Responses.number(report("").get("eventsSinceMillis")))
+        .isGreaterThan(events + 180_000);
+  }
+
+  private long requestsSince() {
+    return Responses.number(
+        observed.admin(observed.router, "DescribeSlowRequests", "{}").get("recordedSinceMillis"));
+  }
+
+  @Test
   void historySurvivesARollingRestartAndContinuesWithoutAQuorum() {
     observed.load(SECOND / 10, List.of(observed.router));
     observed.calls.sleep(MINUTE);

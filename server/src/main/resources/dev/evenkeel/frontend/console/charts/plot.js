@@ -2,7 +2,7 @@
 
 import { html, useLayoutEffect, useRef, useState } from '../vendor/preact.js';
 import { clock } from '../format.js';
-import { Message } from '../parts.js';
+import { Message, RecordedSince } from '../parts.js';
 
 /** @typedef {{ millis: number, kind: string, message: string }} ClusterEvent */
 
@@ -13,6 +13,7 @@ import { Message } from '../parts.js';
  * @property {number} step
  * @property {any[]} samples each has `millis`, its start; a step that was not measured has none
  * @property {ClusterEvent[]} events
+ * @property {number} [eventsSinceMillis] earlier events may be missing
  */
 
 /** @typedef {{ x: (millis: number) => number, left: number, right: number, top: number, bottom: number }} Area */
@@ -93,8 +94,9 @@ function gaps({ from, to, step, samples }) {
 /** Lists the events that the plots mark, latest first. @param {{ series: Series }} props */
 export function Events({ series }) {
   const events = series.events.filter((event) => event.millis >= series.from).reverse();
-  return events.length === 0 ? html`<p class="muted">No events are recorded for this period. A restart of all nodes loses them.</p>`
-    : html`<ol class="events" tabindex="0" aria-label="Events, latest first">${events.map((event) => html`<li>
+  return html`<${RecordedSince} millis=${series.eventsSinceMillis} from=${series.from}
+    reason="Only the latest events are kept, and a restart of all nodes loses them." />
+    ${events.length === 0 ? html`<p class="muted">No events are recorded for this period.</p>` : html`<ol class="events" tabindex="0" aria-label="Events, latest first">${events.map((event) => html`<li>
       <span class="event ${event.kind}" aria-hidden="true">${SYMBOLS[event.kind]}</span>
-      <time class="muted">${clock(event.millis)}</time><${Message} text=${event.message} /></li>`)}</ol>`;
+      <time class="muted">${clock(event.millis)}</time><${Message} text=${event.message} /></li>`)}</ol>`}`;
 }

@@ -31,15 +31,16 @@ export function useSeries(subject, minutes) {
   const isRecent = minutes <= RECENT_MINUTES;
   return usePoll(async (signal, /** @type {Series | undefined} */ previous) => {
     const FromMillis = isRecent ? previous?.to ?? 0 : Date.now();
-    const { intervalMillis, toMillis, intervals, events } = await admin('DescribeActivity', { ...subject, FromMillis }, signal);
+    const { intervalMillis, toMillis, intervals, events, eventsSinceMillis } =
+      await admin('DescribeActivity', { ...subject, FromMillis }, signal);
     if (!isRecent) {
-      return { ...await history(minutes, signal), events };
+      return { ...await history(minutes, signal), events, eventsSinceMillis };
     }
     const samples = [...previous?.samples ?? [], ...intervals]
       .filter((each) => each.millis >= toMillis - minutes * 60_000);
     // A cluster that has just started has nothing to show for most of the period.
     const from = Math.min(samples[0]?.millis ?? toMillis, toMillis - SHORTEST_MILLIS);
-    return { from, to: toMillis, step: intervalMillis, samples, events };
+    return { from, to: toMillis, step: intervalMillis, samples, events, eventsSinceMillis };
   }, isRecent ? 5000 : 60_000, [subject, minutes]);
 }
 

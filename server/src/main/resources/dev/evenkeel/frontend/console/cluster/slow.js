@@ -3,7 +3,7 @@
 import { html, useState } from '../vendor/preact.js';
 import { admin } from '../api.js';
 import { amount, capitalized, moment } from '../format.js';
-import { Badge, Card, Choice, Dialog, Input, Message, Table } from '../parts.js';
+import { Badge, Card, Choice, Dialog, Input, Message, RecordedSince, Table } from '../parts.js';
 import { usePoll, whenKnown } from '../poll.js';
 
 const PERIODS = { 60: 'Last minute', 900: 'Last 15 minutes', 3600: 'Last hour', 86400: 'Last 24 hours' };
@@ -32,12 +32,14 @@ export function SlowRequests() {
       <${Input} label="Table name" required=${false} value=${table} onChange=${setTable} />
       <${Input} label="Request ID or trace ID" required=${false} maxlength="64" value=${id} onChange=${setId} />
     </div>
-    ${whenKnown(polled, ({ thresholdMillis, causes, requests, missing }) => html`
+    ${whenKnown(polled, ({ thresholdMillis, recordedSinceMillis, causes, requests, missing }) => html`
+      <${RecordedSince} millis=${recordedSinceMillis} from=${id.trim() ? 0 : Date.now() - 1000 * Number(seconds)}
+        reason="Each process keeps only its latest records, and loses them when it restarts." />
       ${missing.length > 0 && html`<p class="not-known" role="status">The requests that these nodes received are missing,
         ${' '}because they are unreachable: ${missing.join(', ')}.</p>`}
       <${Card} title="Causes">
         <${Table} label="Causes" headings=${['Cause', '#Requests', '#Longest']}
-          empty=${`No matching request is recorded as failed, throttled or slower than ${thresholdMillis} ms. A process loses its records when it restarts.`}
+          empty=${`No matching request is recorded as failed, throttled or slower than ${thresholdMillis} ms.`}
           rows=${causes.map((/** @type {any} */ each) =>
             [html`<span class="wrap"><${Message} text=${each.message} /></span>`, amount(each.requests), time(each.longestMicros)])} />
       </${Card}>

@@ -6,7 +6,7 @@ import { isOnDemand } from '../capacity.js';
 import { HeatMap } from '../charts/heat-map.js';
 import { LineChart } from '../charts/line-chart.js';
 import { Periods, RECENT_MINUTES, rate, useSeries } from '../charts/series.js';
-import { amount } from '../format.js';
+import { amount, recent } from '../format.js';
 import { Card, Choice, Table } from '../parts.js';
 import { usePoll, whenKnown } from '../poll.js';
 import { go } from '../route.js';
@@ -71,7 +71,7 @@ function Throttles({ series: { samples, step } }) {
   const found = CAUSES.map(([measure, cause, remedy]) =>
     ({ cause, remedy, total: samples.reduce((sum, sample) => sum + ((sample[measure] ?? 0) * step) / 1000, 0) }))
     .filter(({ total }) => total > 0).sort((a, b) => b.total - a.total);
-  return found.length === 0 ? html`<p class="muted">${samples.length > 0 ? 'No throttles in this period.' : 'No data yet.'}</p>`
+  return found.length === 0 ? html`<p class="muted">${samples.length > 0 ? `No throttles are recorded since ${recent(samples[0].millis)}.` : 'No data yet.'}</p>`
     : found.map(({ cause, remedy, total }) => html`<article class="cause">
       <header><h3>${cause}</h3><span class="space"></span><strong>${amount(Math.ceil(total))}</strong></header>
       <p class="muted">${remedy}</p></article>`);
