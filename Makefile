@@ -47,7 +47,7 @@ JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.j
 # The console's files that are newer than its formatter. Prettier must not change the spaces in their HTML.
 CONSOLE := console/screenshots.js console/test/everyday.test.js console/test/honesty.test.js console/test/servers.js \
   $(addprefix server/src/main/resources/dev/evenkeel/frontend/console/, \
-    attributes.js cluster/disaster.js empty-dialog.js requests.js test-controls.js)
+    attributes.js cluster/disaster.js empty-dialog.js requests.js starting.js test-controls.js)
 PYTHON := clients/python/evenkeel packaging/wheel_builder.py scripts/release-check
 RUFF := --no-cache --config clients/python/ruff.toml $(PYTHON) $(EXAMPLES)/pytest conformance/src/test/samples
 NPM_BIN := clients/npm/node_modules/.bin

@@ -153,3 +153,17 @@ test('shows the recovery, and no verdict once its own node is gone', { skip }, a
   await card('Health').getByText('The server is not responding').waitFor();
   assert.equal(await page.getByText('Healthy').count(), 0);
 });
+
+test('names the missing nodes when one node starts alone, and opens once they return', { skip }, async () => {
+  await Promise.all(nodes.map(kill));
+  start(0);
+  await verdict('Not serving');
+  await card('Health').getByText(/node 2 at .*node 3 at /).waitFor();
+  await inspect(page, 'restarted-alone');
+  await page.reload();
+  await verdict('This node is not serving');
+  await card('Health').getByText(/node 2 at .*node 3 at /).waitFor();
+  await inspect(page, 'starting');
+  start(1);
+  await page.getByRole('heading', { name: 'Overview' }).waitFor({ timeout: 120_000 });
+});

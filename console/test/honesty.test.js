@@ -228,3 +228,25 @@ test('a sign-out that fails hides the data, and says so', { skip }, async () => 
   await button('Sign out').click();
   await button('Sign in').waitFor();
 });
+
+test('a starting node with private monitoring names the missing nodes only to a key', { skip }, async () => {
+  const [port, ...peers] = await Promise.all(Array.from({ length: 4 }, freePort));
+  const nodes = peers.map((peer, at) => `${at + 1}=${'abc'[at]}@127.0.0.1:${peer}`).join(',');
+  process.env.SECRET = 'a-secret-for-the-console-tests';
+  await once(evenkeel('keys', 'add', '--data-dir', 'alone', '--id', 'admin', '--secret-env', 'SECRET'), 'exit');
+  evenkeel('start', '--data-dir', 'alone', '--node', 1, '--nodes', nodes, '--port', port, '--private-monitoring');
+  await until(async () => (await fetch(`http://127.0.0.1:${port}/health/live`)).ok);
+  await page.visit(`http://127.0.0.1:${port}/console`);
+  const enter = async (secret) => {
+    await page.getByLabel('Access key ID').fill('admin');
+    await page.getByLabel('Secret access key').fill(secret);
+    await button('Show missing nodes').click();
+  };
+
+  await enter('wrong');
+  await page.getByText('cannot verify the key').waitFor();
+  assert.equal(await page.getByText('node 2').count(), 0);
+  await inspect(page, 'starting-private');
+  await enter(process.env.SECRET);
+  await status(/node 2 at .*node 3 at /);
+});

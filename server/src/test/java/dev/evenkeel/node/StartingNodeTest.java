@@ -105,6 +105,8 @@ class StartingNodeTest {
     assertThat(page("/metrics")).contains("evenkeel_starting 1");
     Await.value(
         () -> page("/health/ready"), text -> text.matches("(?s).*node 2 at .*node 3 at .*"));
+    assertThat(status("/console/")).isEqualTo(200);
+    assertThat(page("/console/session")).contains("node 2 at ", "node 3 at ", "\"needsKey\":false");
     assertThat(listTables().statusCode()).isEqualTo(503);
     assertThat(listTables().headers().firstValue("x-amz-retry-after")).hasValue("1000");
     assertThat(listTables().body()).contains("#ServiceUnavailable", "waiting for a quorum");

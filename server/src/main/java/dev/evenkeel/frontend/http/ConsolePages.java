@@ -24,7 +24,9 @@ final class ConsolePages {
   /// The prefix of all console paths.
   static final String HOME = "/console";
 
-  private static final String SESSION = "/console/session";
+  /// The path of the sign-in session.
+  static final String SESSION = "/console/session";
+
   private static final int OK = 200;
   private static final int MOVED = 302;
   private static final int FORBIDDEN = 403;
@@ -56,15 +58,25 @@ final class ConsolePages {
   /// Serves a console request. Returns false if the path does not belong to the console.
   boolean serve(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {
     String path = head.path();
-    boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
-    if (path.equals(SESSION) && method.equals(HttpMethod.DELETE)) {
+    if (!path.equals(SESSION)) {
+      return (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD))
+          && serveFile(exchange, path);
+    }
+    if (method.equals(HttpMethod.DELETE)) {
       offloadExecutor.execute(() -> signOut(exchange, head));
-    } else if (path.equals(SESSION)) {
+    } else {
       session(exchange, method, head, body);
-    } else if (reads && path.equals(HOME)) {
+    }
+    return true;
+  }
+
+  /// Serves a static file, even during startup. Returns false if the path does not belong to the
+  /// console.
+  boolean serveFile(Exchange exchange, String path) {
+    if (path.equals(HOME)) {
       exchange.setHeaders("Location: /console/");
       exchange.respond(MOVED, MediaTypes.TEXT, new byte[0]);
-    } else if (reads && path.startsWith(HOME + "/")) {
+    } else if (path.startsWith(HOME + "/")) {
       file(exchange, path.substring(HOME.length() + 1));
     } else {
       return false;

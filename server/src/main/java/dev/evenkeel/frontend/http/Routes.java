@@ -82,7 +82,9 @@ final class Routes {
       Call call = new Call(exchange, backend.dispatcher(), request.headers().get(TARGET));
       if (method.equals(HttpMethod.POST) && !call.operation.isEmpty()) {
         call.serve(head, body, backend.gate().authenticator());
-      } else if (!isRead(method) || !starting.servePage(exchange, head, backend.gate(), pages)) {
+      } else if (!isRead(method)
+          || !(starting.servePage(exchange, head, backend.gate(), pages)
+              || loop.service().console().serveFile(exchange, head.path()))) {
         Starting.reject(exchange, method, backend);
       }
     } else if (method.equals(HttpMethod.POST)

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The responses of an endpoint that listens before its node can serve: the monitoring pages,
-/// diagnostics, and status 503 for everything else.
+/// diagnostics, the console's files, and status 503 for everything else.
 ///
 /// @param waitingFor describes the processes that the node is waiting for
 /// @param isPrivate whether that description and the metrics require an access key
@@ -78,8 +78,15 @@ public record Starting(
 
   /// Serves a read-only page. Returns false if it is not available.
   boolean servePage(Exchange exchange, RequestHead head, Gate gate, StatusPages pages) {
-    if (head.path().equals("/status")) {
-      JsonOut out = statusJson(allows(gate, exchange, head, "evenkeel:GetStatus"));
+    // The list of ended sessions is in the catalogue, so no session is valid yet. The console gets
+    // the status in place of one.
+    boolean isConsole = head.path().equals(ConsolePages.SESSION);
+    if (isConsole || head.path().equals("/status")) {
+      boolean isAllowed = allows(gate, exchange, head, "evenkeel:GetStatus");
+      JsonOut out = statusJson(isAllowed);
+      if (isConsole) {
+        out.bool("needsKey", !isAllowed);
+      }
       exchange.respond(ERROR.status(), MediaTypes.JSON, out.toLine());
       return true;
     }

@@ -1,5 +1,6 @@
 // All communication with the server. The console calls the same operations as the SDKs and the CLI.
 
+import { capitalized } from './format.js';
 import { parseJson } from './values.js';
 
 /**
@@ -24,6 +25,8 @@ export class ServiceError extends Error {
     this.mayHaveApplied = false;
   }
 }
+
+const FORBIDDEN = 403;
 
 /** The errors that do not say whether a request has taken effect. */
 const UNKNOWN_OUTCOMES = ['InternalServerError', 'NoAnswer', 'HTTP 500', 'HTTP 502', 'HTTP 504'];
@@ -154,10 +157,33 @@ async function send(path, request) {
   }
 }
 
-/** @returns {Promise<Session>} */
-export async function session() {
-  return (await send('session', {})).json();
+/** The type of the error with which a node that serves no requests yet reports what it is waiting for. */
+export const STARTING = 'Starting';
+
+/**
+ * @param {{ id: string, secret: string }} [key] a starting node has no sessions, and may name the missing nodes only to
+ *   the holder of an access key
+ * @returns {Promise<Session>}
+ */
+export async function session(key) {
+  const basic = key && btoa(String.fromCharCode(...new TextEncoder().encode(`${key.id}:${key.secret}`)));
+  const answer = await send('session', { headers: basic ? { Authorization: `Basic ${basic}` } : {} });
+  if (answer.ok) {
+    return answer.json();
+  }
+  const members = await membersOf(answer);
+  throw members.problems ? new ServiceError(STARTING, capitalized(members.problems.join('; ')), members)
+    : new ServiceError(`HTTP ${answer.status}`, members.message ?? '');
 }
+
+/** Reads the cluster's status. @param {AbortSignal} signal */
+export const status = (signal) => consoleCall('status', {}, signal).catch(async (error) => {
+  if (error.type === 'ServiceUnavailable') {
+    // If the node has restarted and is waiting for a quorum, this throws an error that names the missing nodes.
+    await session();
+  }
+  throw error;
+});
 
 /**
  * Signs in. The browser stores only a cookie that scripts cannot read, never the secret key.
@@ -170,15 +196,16 @@ export async function signIn(id, secret) {
     headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify({ id, secret }),
   });
-  if (!answer.ok) {
+  if (answer.status === FORBIDDEN) {
     throw new ServiceError('SignIn', 'Incorrect access key ID or secret access key.');
   }
-  return answer.json();
+  return sessionOf(answer);
 }
 
-/** @returns {Promise<Session>} */
-export async function signOut() {
-  const answer = await send('session', { method: 'DELETE' });
+export const signOut = async () => sessionOf(await send('session', { method: 'DELETE' }));
+
+/** @param {Response} answer @returns {Promise<Session>} */
+async function sessionOf(answer) {
   if (!answer.ok) {
     throw new ServiceError(`HTTP ${answer.status}`, (await membersOf(answer)).message ?? '');
   }

@@ -15,6 +15,7 @@ import { usePoll } from './poll.js';
 import { Requests } from './requests.js';
 import { linkTo, useRoute } from './route.js';
 import { SignIn } from './sign-in.js';
+import { Starting } from './starting.js';
 import { Statement } from './statement.js';
 import { TableForm } from './table-form.js';
 import { TableView } from './table-view.js';
@@ -56,6 +57,9 @@ function Browser() {
         <div class="actions"><button type="button" class="primary" onClick=${signOut}>Sign out</button></div></div>`}</main>`;
   }
   const known = /** @type {Session | undefined} */ (session.result);
+  if (!known && session.error instanceof api.ServiceError && session.error.type === api.STARTING) {
+    return html`<${Starting} onStarted=${load} />`;
+  }
   if (!known) {
     return html`<main class="lonely">
       ${session.error ? html`<${Problem} error=${session.error} />` : html`<p class="muted loading">Loading…</p>`}
@@ -72,7 +76,7 @@ function Shell({ session, onSignOut }) {
   const tables = usePoll((signal) =>
     api.listAll('ListTables', {}, 'LastEvaluatedTableName', 'ExclusiveStartTableName', 'TableNames', signal), 0, []);
   const status = usePoll((signal) =>
-    api.consoleCall('status', {}, AbortSignal.any([signal, AbortSignal.timeout(STATUS_TIMEOUT_MILLIS)])), 5000, []);
+    api.status(AbortSignal.any([signal, AbortSignal.timeout(STATUS_TIMEOUT_MILLIS)])), 5000, []);
   const isTestServer = usePoll(hasTestControls, 0, []);
   const [open, setOpen] = useState(false);
   useEffect(() => setOpen(false), [route]);

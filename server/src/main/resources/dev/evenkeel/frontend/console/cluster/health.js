@@ -1,6 +1,7 @@
 // The health verdict and its problems.
 
 import { html } from '../vendor/preact.js';
+import { STARTING } from '../api.js';
 import { Badge, Message } from '../parts.js';
 import { whenKnown } from '../poll.js';
 
@@ -34,8 +35,11 @@ const CAVEATS = [
   ['Backup missing', ({ backups }) => backups?.missing > 0],
 ];
 
-/** Returns the label and the tone of the verdict. @param {{ result?: any }} status */
-export function stateOf({ result }) {
+/** Returns the label and the tone of the verdict. @param {{ result?: any, error?: any }} status */
+export function stateOf({ result, error }) {
+  if (error?.type === STARTING) {
+    return ['Not serving', 'bad'];
+  }
   const caveat = result?.state === 'sound' && CAVEATS.find(([, applies]) => applies(result));
   return caveat ? [caveat[0], 'warn'] : STATES[result?.state] ?? ['Unknown', 'unknown'];
 }
@@ -52,9 +56,11 @@ export function Health({ status }) {
   const [label, tone] = stateOf(status);
   // An outage must not be folded away.
   const shown = tone === 'bad' ? Infinity : SHOWN;
+  const { type, members } = /** @type {any} */ (status.error ?? {});
+  const verdict = type === STARTING ? { ...status, result: members, error: undefined } : status;
   return html`<section class="card verdict ${tone}" aria-label="Health">
     <header><h2>Health</h2></header>
-    ${whenKnown(status, ({ state, tolerates, problems, encryption }) => html`
+    ${whenKnown(verdict, ({ state, tolerates, problems, encryption }) => html`
       <p class="figure" role="status">${label}</p>
       ${state === 'sound' && html`<p class="muted">${TOLERANCES[tolerates]}</p>`}
       ${encryption?.warning && list([encryption.warning])}
