@@ -208,6 +208,14 @@ test('a list that began during the period says since when it is recorded', { ski
   }
 });
 
+test('the test controls show whether a state is saved', { skip }, async () => {
+  await visit('test');
+  await page.getByText('No state is saved').waitFor();
+  await api('EvenkeelAdmin_1.Save');
+  await page.getByText(/^Saved state from .*\d\d:\d\d/).waitFor();
+  await inspect(page, 'saved-state');
+});
+
 test('a sign-out that fails hides the data, and says so', { skip }, async () => {
   const port = await freePort();
   process.env.SECRET = 'a-secret-for-the-console-tests';

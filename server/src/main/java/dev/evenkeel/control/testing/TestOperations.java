@@ -66,7 +66,9 @@ public record TestOperations(
     List<JsonOperation> all = new ArrayList<>(requests.all());
     all.addAll(new SweepOperations(this::enabled, requests).all());
     all.add(new JsonOperation("AddFault", ADD_FAULT, this::add));
-    all.add(withoutInput("ListFaults", test -> list(test.faults())));
+    all.add(
+        withoutInput(
+            "ListFaults", test -> list(test.faults()).number("savedMillis", test.savedMillis())));
     all.add(withoutInput("ClearFaults", TestOperations::clear));
     all.add(new JsonOperation("CloseShards", CLOSE_SHARDS, this::closeShards));
     all.add(new JsonOperation("UseRole", USE_ROLE, this::useRole));

@@ -57,6 +57,7 @@ public final class TestSession {
 
   private final AtomicBoolean isResetPrepared = new AtomicBoolean();
   private volatile @Nullable SavedState saved;
+  private volatile @Nullable Long savedMillis;
 
   /// What the next database starts with; null for the files of `--init`.
   private volatile @Nullable SavedState next;
@@ -286,7 +287,13 @@ public final class TestSession {
   /// The saved items count as old, so no read of a sweep misses them. Blocks.
   void save() {
     saved = SavedState.of(snapshots.get(), database(), List.of());
+    savedMillis = clock.wallMillis();
     history.replace(List.of());
+  }
+
+  /// Returns when the state was last saved, or null if a reset loads the files of `--init`.
+  @Nullable Long savedMillis() {
+    return savedMillis;
   }
 
   /// Ends any sweep. The server resets before it sends the caller's response.

@@ -2,7 +2,7 @@
 
 import { html, useState } from './vendor/preact.js';
 import { admin } from './api.js';
-import { amount, clock } from './format.js';
+import { amount, clock, recent } from './format.js';
 import { Card, Choice, Input, Problem, Question, Table, useWork } from './parts.js';
 import { usePoll, whenKnown } from './poll.js';
 import { dictionary } from './values.js';
@@ -70,7 +70,7 @@ export function TestControls({ may, tables, onTables }) {
     faults.refresh();
   };
   return html`<header class="title"><h1>Test controls</h1></header>
-    ${(may('Reset') || may('Save')) && html`<${State} may=${may} onReset=${onReset} />`}
+    ${(may('Reset') || may('Save')) && html`<${State} may=${may} faults=${faults} onReset=${onReset} />`}
     ${may('AddFault') && html`<${NewFault} tables=${tables.result ?? []} onAdded=${faults.refresh} />`}
     ${whenKnown(
       faults,
@@ -100,8 +100,8 @@ export function TestControls({ may, tables, onTables }) {
 const Outcome = ({ work }) => html`<${Problem} error=${work.error} />
   ${work.result?.warnings?.map((/** @type {string} */ text) => html`<p class="not-known" role="status">Warning: ${text}</p>`)}`;
 
-/** @param {{ may: May, onReset: () => void }} props */
-function State({ may, onReset }) {
+/** @param {{ may: May, faults: Polled, onReset: () => void }} props */
+function State({ may, faults, onReset }) {
   const work = useWork();
   const [isAsking, setAsking] = useState(false);
   /** @param {string} operation @param {string} done */
@@ -115,8 +115,12 @@ function State({ may, onReset }) {
     onReset();
   };
   return html`<${Card} title="Save and reset">
-    <p class="muted">A reset deletes all data, and loads the saved tables, items and triggers. Until you save, it loads
-      any files of <code>--init</code>.</p>
+    ${whenKnown(faults, ({ savedMillis }) =>
+      savedMillis
+        ? html`<p><strong>Saved state from ${recent(savedMillis)}.</strong>${' '}
+      A reset deletes all data, and loads the saved tables, items and triggers.</p>`
+        : html`<p><strong>No state is saved.</strong> A reset deletes all data, and loads any files of <code>--init</code>.</p>`,
+    )}
     <div class="toolbar">
       ${may('Save') && html`<button type="button" disabled=${work.busy} onClick=${() => run('Save', 'Saved')}>Save current state</button>`}
       ${may('Reset') && html`<button type="button" class="danger" disabled=${work.busy} onClick=${() => setAsking(true)}>Reset…</button>`}
