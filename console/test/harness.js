@@ -28,9 +28,10 @@ after(async () => {
   assert.deepEqual(pageErrors, []);
 });
 
-export async function newPage() {
+/** @param {object} [options] of the browser context */
+export async function newPage(options = {}) {
   browser ??= await chromium.launch({ executablePath: browserPath });
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
   page.on('pageerror', (error) => pageErrors.push(error.stack));
   // Chromium also logs every HTTP error response, and some of those are expected.
   page.on('console', (message) => message.type() === 'error' && !message.text().startsWith('Failed to load')

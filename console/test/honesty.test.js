@@ -216,6 +216,29 @@ test('the test controls show whether a state is saved', { skip }, async () => {
   await inspect(page, 'saved-state');
 });
 
+test('the times in a job and in a failed restore are local', { skip }, async (context) => {
+  const tokyo = await newPage({ timezoneId: 'Asia/Tokyo' });
+  context.after(() => tokyo.close());
+  const message = 'not before 2026-05-01T12:00:00Z';
+  const job = { kind: 'wait', state: 'waiting', since: '2026-05-01T11:00:00Z', reason: message };
+  const responses = {
+    ListJobs: { json: { Jobs: [job] } },
+    RestoreTableFromBackup: { status: 400, json: { __type: 'InvalidRestoreTimeException', message } },
+  };
+  await tokyo.route('**/console/api', (route) => {
+    const response = responses[route.request().headers()['x-amz-target'].split('.')[1]];
+    return response ? route.fulfill(response) : route.continue();
+  });
+  await tokyo.visit(`${endpoint}/console/#/cluster`);
+  await tokyo.getByRole('row', { name: '2026-05-01 20:00:00 Not before 2026-05-01 21:00:00' }).waitFor();
+
+  await api('CreateBackup', { TableName: 'orders', BackupName: 'nightly' });
+  await tokyo.visit(`${endpoint}/console/#/table/orders/backups`);
+  await tokyo.button('Restore backup nightly…').click();
+  await tokyo.button('Restore').click();
+  await tokyo.getByRole('alert').getByText('not before 2026-05-01 21:00:00').waitFor();
+});
+
 test('a sign-out that fails hides the data, and says so', { skip }, async () => {
   const port = await freePort();
   process.env.SECRET = 'a-secret-for-the-console-tests';

@@ -88,7 +88,7 @@ function Action({ plan, onClose, onDone }) {
     ${plan.form?.(field)}
     ${!dryRun.error && html`<${DryRun} effect=${dryRun.result ?? 'Checking…'} />`}
     ${plan.confirm && html`<${Input} label=${`Type ${plan.confirm} to confirm`} value=${typed} onChange=${setTyped} />`}
-    <${Problem} error=${dryRun.error ?? work.error} />
+    <${Problem} error=${dryRun.error ?? work.error} localTimes />
     <div class="actions">
       <button type="button" onClick=${onClose}>Cancel</button>
       <button class=${plan.confirm ? 'danger' : 'primary'} aria-disabled=${!isReady}>${work.busy ? 'Working…' : plan.verb}</button>

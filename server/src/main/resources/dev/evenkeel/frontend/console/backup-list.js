@@ -5,7 +5,7 @@ import { useActions } from './action.js';
 import { admin, call, listAll } from './api.js';
 import { LastBackups } from './cluster/disaster.js';
 import { count, moment, size, words } from './format.js';
-import { Badge, Card, Table, usePage } from './parts.js';
+import { Badge, Card, Message, Table, usePage } from './parts.js';
 import { permissionsOn } from './permissions.js';
 import { usePoll, whenKnown } from './poll.js';
 import { linkTo } from './route.js';
@@ -86,7 +86,7 @@ function Schedules() {
   const row = (/** @type {any} */ { name, tables, prefix, cron, keepSeconds, state, next, problem }) => [name,
     html`<span class="wrap">${[...tables, ...(prefix === undefined ? [] : [`${prefix}*`])].join(', ')}</span>`, cron,
     keepSeconds < 86_400 ? count(keepSeconds / 3_600, 'hour') : count(keepSeconds / 86_400, 'day'), next && moment(next),
-    html`<${Badge} tone=${problem ? 'bad' : state === 'paused' ? 'warn' : 'good'}>${words(state)}</${Badge}> <span class="wrap">${problem}</span>`];
+    html`<${Badge} tone=${problem ? 'bad' : state === 'paused' ? 'warn' : 'good'}>${words(state)}</${Badge}> <span class="wrap"><${Message} text=${problem ?? ''} /></span>`];
   return /** @type {any} */ (schedules.error)?.type !== 'AccessDeniedException' && html`<${Card} title="Schedules">
     ${whenKnown(schedules, (result) => html`<${Table} label="Schedules" rows=${result.schedules.map(row)}
       headings=${['Name', 'Tables', 'Cron (UTC)', 'Kept for', 'Next', 'State']} empty="No schedules. Add one with 'evenkeel backup schedule'." />`)}

@@ -45,3 +45,7 @@ export function moment(time) {
 /** The local time, with the date unless it is today. @param {number} millis */
 export const recent = (millis) =>
   (new Date(millis).toDateString() === new Date().toDateString() ? clock(millis) : moment(millis));
+
+/** Replaces the UTC times in a message of the server by local ones. @param {string} text */
+export const withLocalTimes = (text) => text.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g,
+  (time) => (Number.isNaN(Date.parse(time)) ? time : moment(time)));

@@ -1,7 +1,7 @@
 // Components and hooks that several views share.
 
 import { html, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from './vendor/preact.js';
-import { amount, capitalized, moment, recent } from './format.js';
+import { amount, capitalized, recent, withLocalTimes } from './format.js';
 
 /**
  * The state of an asynchronous task, and the functions that control it.
@@ -72,14 +72,19 @@ export function useDraft(start) {
   return [draft.visit === visit ? draft.value : start, (value) => setDraft({ visit, value })];
 }
 
-/** Shows an error with the service's own message. @param {{ error: Error | undefined }} props */
-export function Problem({ error }) {
+/**
+ * Shows an error with the service's own message.
+ *
+ * @param {{ error: Error | undefined, localTimes?: boolean }} props set `localTimes` only if the message cannot quote an
+ *   item, whose values must appear unchanged
+ */
+export function Problem({ error, localTimes }) {
   if (!error) {
     return null;
   }
   const { type, mayHaveApplied } = /** @type {any} */ (error);
   return html`<p class="problem" role="alert">
-    ${type && html`<strong>${type}</strong>`} ${error.message}${
+    ${type && html`<strong>${type}</strong>`} ${localTimes ? withLocalTimes(error.message) : error.message}${
     mayHaveApplied && ' The change may have been applied; check before you repeat it.'}</p>`;
 }
 
@@ -181,8 +186,8 @@ export const Badge = ({ tone, children }) => html`<span class="badge ${tone}">${
 export const OnOff = ({ on }) => html`<${Badge} tone=${on ? 'good' : 'unknown'}>${on ? 'On' : 'Off'}</${Badge}>`;
 
 /** Shows a message of the server with local times, and commands as code. @param {{ text: string }} props */
-export const Message = ({ text }) => html`<span>${capitalized(text)
-  .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => moment(time)).split(/'(evenkeel [^']*)'/)
+export const Message = ({ text }) => html`<span>${withLocalTimes(capitalized(text))
+  .split(/'(evenkeel [^']*)'/)
   .map((part, at) => (at % 2 === 1 ? html`<code>${part}</code>` : part))}</span>`;
 
 /**

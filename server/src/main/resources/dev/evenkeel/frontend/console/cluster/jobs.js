@@ -3,7 +3,7 @@
 import { html } from '../vendor/preact.js';
 import { admin } from '../api.js';
 import { amount, moment, size, words } from '../format.js';
-import { Card, Table } from '../parts.js';
+import { Card, Message, Table } from '../parts.js';
 import { usePoll } from '../poll.js';
 import { linkTo } from '../route.js';
 
@@ -19,7 +19,7 @@ export function Jobs({ cached }) {
     <${Table} label="Jobs" empty="No jobs." headings=${['Job', 'Subject', 'State', 'Progress', 'Rate', 'Time left', 'Started', 'Reason']}
       rows=${jobs.map((job) => [words(job.kind), subject(job), stateOf(job), progress(job),
         job.bytesPerSecond >= 0 && `${size(job.bytesPerSecond)}/s`, job.secondsLeft >= 0 && timeLeft(job.secondsLeft),
-        moment(job.since), html`<span class="wrap">${job.reason}</span>`])} />
+        moment(job.since), html`<span class="wrap"><${Message} text=${job.reason} /></span>`])} />
   </${Card}>`;
 }
 
