@@ -67,13 +67,15 @@ test('hides the actions that a key may not perform', { skip }, async () => {
     ['Overview', 'Cluster', 'Slow requests', 'Verification', 'Backups', 'PartiQL', 'Tables']);
   assert.deepEqual(await buttonsOf(watcher, 'cluster', 'Zone a'), []);
   assert.deepEqual(await buttonsOf(watcher, 'backups', 'nightly'), []);
+  assert.match(await watcher.evaluate(async () =>
+    (await fetch('calls/deleted-table', { method: 'POST', body: '{"TableName":"gone"}' })).text()), /AccessDenied/);
   assert.ok((await buttonsOf(await signIn('writer'), 'table/orders', /^Create item$/)).includes('Create item'));
   const reader = await signIn('reader');
   assert.doesNotMatch((await buttonsOf(reader, 'table/orders', 'No items')).join(), /Create item|Empty table/);
   assert.deepEqual(await buttonsOf(reader, 'table/orders/settings', 'Deletion protection'), []);
   assert.deepEqual(await buttonsOf(reader, 'cluster', 'evenkeel:GetStatus'), []);
 
-  for (const name of ['status', 'permissions', 'parse', 'format']) {
+  for (const name of ['status', 'permissions', 'deleted-table', 'parse', 'format']) {
     const response = await fetch(`${endpoint}/console/calls/${name}`, { method: 'POST', body: '{}' });
     assert.match(await response.text(), /MissingAuthenticationToken/);
   }

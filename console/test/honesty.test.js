@@ -239,6 +239,33 @@ test('the times in a job and in a failed restore are local', { skip }, async (co
   await tokyo.getByRole('alert').getByText('not before 2026-05-01 21:00:00').waitFor();
 });
 
+test('a dry run rejects a time before the window, and a backup name with a space', { skip }, async () => {
+  const TableName = 'ledger';
+  const rejectsEarlyTime = async () => {
+    await page.getByText('gets the items that ledger had').waitFor();
+    await page.getByLabel(/^Time/).fill('2020-01-01T00:00');
+    await page.getByText(/Choose a time in the recovery window: 20.* to 20/).waitFor();
+    assert.ok(await button('Restore').isDisabled());
+  };
+  await createTable(endpoint, TableName);
+  await api('UpdateContinuousBackups', { TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true } });
+  await visit('table/ledger/backups');
+  await button('Back up ledger…').click();
+  await page.getByLabel('Backup name').fill('before launch');
+  await page.getByText('A backup name has 3 to 255').waitFor();
+  assert.ok(await button('Create backup').isDisabled());
+  await button('Cancel').click();
+  await button('Restore ledger to a point in time…').click();
+  await rejectsEarlyTime();
+
+  await api('DeleteTable', { TableName });
+  await visit('backups');
+  await button('Restore ledger to an earlier time…').click();
+  await rejectsEarlyTime();
+  await inspect(page, 'before-the-window');
+  await button('Cancel').click();
+});
+
 test('a sign-out that fails hides the data, and says so', { skip }, async () => {
   const port = await freePort();
   process.env.SECRET = 'a-secret-for-the-console-tests';

@@ -5,7 +5,7 @@
 /// browser ──▶ GET /console/…      ConsoleFiles: HTML, CSS and modules, served unmodified
 ///         ──▶ POST /console/api   an operation, like `POST /` but authenticated by a session
 ///         ──▶ /console/session    the current user, sign-in and sign-out (Sessions)
-///         ──▶ /console/calls/…    status, permissions and file conversion (node.ConsoleCalls)
+///         ──▶ /console/calls/…    what the APIs do not offer, such as status (ConsoleCalls)
 /// ```
 ///
 /// - The page consists of plain JavaScript modules, with no build step and no external resources.

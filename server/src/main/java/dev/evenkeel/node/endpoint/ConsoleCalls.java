@@ -8,6 +8,7 @@ import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Origin;
+import dev.evenkeel.frontend.api.backup.DeletedTableRecovery;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
@@ -25,6 +26,7 @@ final class ConsoleCalls {
   private static final int ACTIONS_MAX = 100;
 
   private final Authorizer authorizer;
+  private final DeletedTableRecovery deletedTables;
   private final boolean isStatusPrivate;
   private final boolean hasTestControls;
   private final Supplier<String> status;
@@ -35,11 +37,13 @@ final class ConsoleCalls {
   /// @param status returns a summary of `/status`, which may be a few seconds old
   ConsoleCalls(
       Authorizer authorizer,
+      DeletedTableRecovery deletedTables,
       boolean isStatusPrivate,
       boolean hasTestControls,
       Supplier<String> status) {
     this.hasTestControls = hasTestControls;
     this.authorizer = authorizer;
+    this.deletedTables = deletedTables;
     this.isStatusPrivate = isStatusPrivate;
     this.status = status;
   }
@@ -50,6 +54,7 @@ final class ConsoleCalls {
       return switch (name) {
         case "status" -> status(origin);
         case "permissions" -> permissions(origin, Responses.members(JsonText.parse(body)));
+        case "deleted-table" -> deletedTable(origin, Responses.members(JsonText.parse(body)));
         case "parse", "format" -> convert(name, body);
         default -> throw ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null);
       };
@@ -80,6 +85,16 @@ final class ConsoleCalls {
     return JsonOut.start()
         .strings("allowed", allowed)
         .bool("testControls", hasTestControls)
+        .toLine();
+  }
+
+  /// Returns the start of the recovery window of the deleted table `TableName`, which no operation
+  /// of DynamoDB reports.
+  private byte[] deletedTable(Origin origin, Map<String, AttributeValue> request) {
+    String table = Responses.text(request.get("TableName"));
+    authorizer.check(origin, "dynamodb:RestoreTableToPointInTime", needs -> needs.table(table));
+    return JsonOut.start()
+        .number("earliestMillis", deletedTables.earliestRestorableMillis(table))
         .toLine();
   }
 

@@ -46,6 +46,7 @@ public final class ServingState implements NodeState {
     this.console =
         new ConsoleCalls(
             database.iam().authorizer(),
+            database.deletedTables(),
             isMonitoringPrivate,
             hasTestControls,
             () -> region.summaryJson(database.verdicts().recent()));

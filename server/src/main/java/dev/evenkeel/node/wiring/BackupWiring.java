@@ -22,6 +22,7 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.admin.AdminOperation;
 import dev.evenkeel.frontend.api.backup.BackupActions;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
+import dev.evenkeel.frontend.api.backup.DeletedTableRecovery;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.TableService;
@@ -171,6 +172,10 @@ final class BackupWiring {
                     () -> RestoredKeys.region(base.system),
                     NodeIdentity.node(base.nodes.self()),
                     base.options.encryption().writingKey())));
+  }
+
+  DeletedTableRecovery deletedTables() {
+    return new DeletedTableRecovery(backupArchive());
   }
 
   private BackupOperations.@Nullable Archive backupArchive() {

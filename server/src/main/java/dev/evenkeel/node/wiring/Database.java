@@ -26,6 +26,7 @@ import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.admin.Upgrades;
+import dev.evenkeel.frontend.api.backup.DeletedTableRecovery;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.platform.environment.Environment;
@@ -60,6 +61,7 @@ public final class Database implements AutoCloseable {
   private final RegionFleet fleet;
   private final DisasterStatus disaster;
   private final @Nullable ArchiveGuard archiveGuard;
+  private final DeletedTableRecovery deletedTables;
   private final ScrubStatus scrub;
   private final Readiness readiness;
   private final Upgrades upgrades;
@@ -124,6 +126,7 @@ public final class Database implements AutoCloseable {
       RegionFleet fleet,
       DisasterStatus disaster,
       @Nullable ArchiveGuard archiveGuard,
+      DeletedTableRecovery deletedTables,
       ScrubStatus scrub,
       Readiness readiness,
       Upgrades upgrades,
@@ -149,6 +152,7 @@ public final class Database implements AutoCloseable {
     this.readiness = readiness;
     this.disaster = disaster;
     this.archiveGuard = archiveGuard;
+    this.deletedTables = deletedTables;
     this.scrub = scrub;
     this.fleet = fleet;
     this.lifecycle = lifecycle;
@@ -201,6 +205,10 @@ public final class Database implements AutoCloseable {
 
   public Catalogue catalogue() {
     return catalogue;
+  }
+
+  public DeletedTableRecovery deletedTables() {
+    return deletedTables;
   }
 
   public Iam iam() {

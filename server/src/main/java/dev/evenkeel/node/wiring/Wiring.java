@@ -158,12 +158,12 @@ final class Wiring {
         fleet,
         disaster,
         backups.guard(),
+        backups.deletedTables(),
         scrub,
         new Readiness(base.environment, base.catalogue, base.router),
         upgrades,
         base.catalogue,
-        new LimitWarnings(
-            base.catalogue, base.live.follow(CapacitySettings.TABLES_MAX), base.room::problems),
+        limitWarnings(),
         monitoring,
         iam,
         global.tables(),
@@ -172,6 +172,11 @@ final class Wiring {
         base.scheduler.crashes(),
         base.settings.survey(),
         () -> base.testing.onInitialized(limits));
+  }
+
+  private LimitWarnings limitWarnings() {
+    return new LimitWarnings(
+        base.catalogue, base.live.follow(CapacitySettings.TABLES_MAX), base.room::problems);
   }
 
   private TransactionService startTransactions() {

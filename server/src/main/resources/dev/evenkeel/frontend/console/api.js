@@ -104,7 +104,7 @@ export const admin = (operation, body, signal) =>
 export const scaling = (operation, body, signal) =>
   post('api', JSON.stringify(body), signal, `AnyScaleFrontendService.${operation}`);
 
-/** Calls `status`, `permissions`, `parse` or `format`, which only the console uses. @type {typeof call} */
+/** Makes a call that only the console uses, such as `permissions`. @type {typeof call} */
 export const consoleCall = (name, body, signal) =>
   post(`calls/${name}`, body instanceof Blob ? body : JSON.stringify(body), signal);
 

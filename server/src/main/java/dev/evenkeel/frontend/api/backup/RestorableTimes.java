@@ -47,7 +47,7 @@ public record RestorableTimes(
   }
 
   /// As on AWS, the period begins with the whole second in which recovery was enabled.
-  private long firstSecond() {
+  long firstSecond() {
     return earliest - Math.floorMod(earliest, SECOND);
   }
 

@@ -14,7 +14,6 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -110,13 +109,8 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
   /// name whose log was retained.
   private Table table(String source) {
     if (tables.find(source) == null) {
-      String name = tables.arns().tableName(source);
-      // Table IDs rise with each table, whatever the clocks show.
       Optional<Table> deleted =
-          rules.all().stream()
-              .filter(backup -> backup.hasLog() && backup.table().name().equals(name))
-              .map(Backup::table)
-              .max(Comparator.comparingLong(Table::id));
+          new DeletedTableRecovery(rules.archive()).latest(tables.arns().tableName(source));
       if (deleted.isPresent()) {
         return deleted.get();
       }

@@ -1,7 +1,7 @@
 // Restores a table to a point in time, or from a backup.
 
 import { html } from '../vendor/preact.js';
-import { ServiceError, call } from '../api.js';
+import { ServiceError, call, consoleCall } from '../api.js';
 import { moment, size } from '../format.js';
 import { Input } from '../parts.js';
 import { go } from '../route.js';
@@ -54,20 +54,17 @@ export const restoreToTime = (table, recovery) => ({
     .then(() => go(['table', target])),
 });
 
-/**
- * No operation reports the recovery window of a deleted table, so only the server can check the time.
- *
- * @param {any} backup the table's final backup @returns {Plan}
- */
+/** @param {any} backup the table's final backup @returns {Plan} */
 export const restoreDeleted = ({ TableName, BackupCreationDateTime }) => ({
   ...restoreToTime(TableName, { LatestRestorableDateTime: BackupCreationDateTime }),
   title: `Restore ${TableName} to an earlier time`,
   dryRun: async ({ target, time }, signal) => {
     await Promise.all([requireFree(TableName, signal), requireFree(target, signal)]);
-    if (!(Date.parse(time) / 1000 <= BackupCreationDateTime)) {
-      throw new Error(`Choose a time up to the deletion at ${moment(BackupCreationDateTime * 1000)}.`);
+    const { earliestMillis } = await consoleCall('deleted-table', { TableName }, signal);
+    if (!(Date.parse(time) >= earliestMillis && Date.parse(time) <= BackupCreationDateTime * 1000)) {
+      throw new Error(`Choose a time in the recovery window: ${moment(earliestMillis)} to ${moment(BackupCreationDateTime * 1000)}.`);
     }
-    return `the new table ${target} gets the items that ${TableName} had at ${moment(time)}, if that is in its recovery window`;
+    return `the new table ${target} gets the items that ${TableName} had at ${moment(time)}`;
   },
 });
 
