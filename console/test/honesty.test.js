@@ -266,6 +266,21 @@ test('a dry run rejects a time before the window, and a backup name with a space
   await button('Cancel').click();
 });
 
+test('the edits that a duplicate takes along are not dropped without a question', { skip }, async () => {
+  await createTable(endpoint, 'drafts');
+  await put('drafts', 'original');
+  await visit('table/drafts');
+  await button('original').click();
+  await page.getByLabel('n', { exact: true }).fill('42');
+  await button('Duplicate').click();
+  await page.getByRole('heading', { name: 'Create item' }).waitFor();
+  assert.equal(await page.getByLabel('n', { exact: true }).inputValue(), '42');
+  await button('Cancel').click();
+  await button('Discard').click();
+  await page.closed();
+  assert.equal((await get('drafts', 'original')).n.N, '0');
+});
+
 test('a sign-out that fails hides the data, and says so', { skip }, async () => {
   const port = await freePort();
   process.env.SECRET = 'a-secret-for-the-console-tests';

@@ -20,9 +20,10 @@ import { Changed, create, update } from './writing.js';
  * @property {import('./permissions.js').May} may
  * @property {Item} item
  * @property {boolean} [old] whether the item already exists in the table
+ * @property {boolean} [isEdited] whether the item is a duplicate that has unsaved edits of its original
  * @property {() => void} onClose
  * @property {() => void} onSaved
- * @property {(item: Item) => void} onDuplicate
+ * @property {(item: Item, isEdited: boolean) => void} onDuplicate
  */
 
 /** @type {[Form, string][]} */
@@ -45,14 +46,14 @@ export function ItemDialog(props) {
 }
 
 /** @param {Props} props */
-function Editor({ schema, may, item, old, onClose, onSaved, onDuplicate }) {
+function Editor({ schema, may, item, old, isEdited = false, onClose, onSaved, onDuplicate }) {
   const [form, setForm] = useState(/** @type {Form} */ ('fields'));
   const [draft, setDraft] = useState(item);
   const [text, setText] = useState('');
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const [isClosing, setClosing] = useState(false);
   const work = useWork();
-  const hasChanges = useMemo(() => !isSame(draft, item) || (form !== 'fields' && text !== itemText(draft, form)),
+  const hasChanges = useMemo(() => isEdited || !isSame(draft, item) || (form !== 'fields' && text !== itemText(draft, form)),
     [draft, form, text]);
   useUnsaved(hasChanges);
   const maySave = !old || may('UpdateItem');
@@ -97,7 +98,8 @@ function Editor({ schema, may, item, old, onClose, onSaved, onDuplicate }) {
       ${work.error instanceof Changed && old && html`<p>Nothing was saved. <button type="button"
         onClick=${onSaved}>Discard changes and reload</button></p>`}
       <div class="actions">
-        ${old && may('PutItem') && html`<button type="button" onClick=${() => read(onDuplicate)}>Duplicate</button>`}
+        ${old && may('PutItem') && html`<button type="button" disabled=${work.busy}
+          onClick=${() => read((now) => onDuplicate(now, hasChanges))}>Duplicate</button>`}
         <span class="space"></span>
         <button type="button" onClick=${close}>${maySave ? 'Cancel' : 'Close'}</button>
         ${maySave && html`<button class="primary" aria-disabled=${work.busy}>${work.busy ? 'Saving…' : 'Save'}</button>`}

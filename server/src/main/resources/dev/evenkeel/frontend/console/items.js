@@ -115,6 +115,7 @@ export function Items({ schema, may, query, onChanged }) {
  * @typedef {object} Subject
  * @property {Item} [item] the item to edit; `old` is set if it already exists in the table
  * @property {boolean} [old]
+ * @property {boolean} [isEdited] whether `item` has unsaved edits
  * @property {Item[]} [export] the selected items, if any
  * @property {Item[]} [remove]
  * @property {boolean} [empty]
@@ -153,8 +154,9 @@ function Toolbar({ may, page, selected, isEdited, onDialog }) {
 function Opened({ schema, may, search, dialog, onDialog, onDone }) {
   const onClose = () => onDialog(undefined);
   if (dialog.item) {
-    return html`<${ItemDialog} key=${dialog.old} schema=${schema} may=${may} item=${dialog.item} old=${dialog.old} onClose=${onClose}
-      onSaved=${onDone} onDuplicate=${(/** @type {Item} */ item) => onDialog({ item })} />`;
+    return html`<${ItemDialog} key=${dialog.old} schema=${schema} may=${may} item=${dialog.item} old=${dialog.old}
+      isEdited=${dialog.isEdited} onClose=${onClose} onSaved=${onDone}
+      onDuplicate=${(/** @type {Item} */ item, /** @type {boolean} */ isEdited) => onDialog({ item, isEdited })} />`;
   }
   if (dialog.import) {
     return html`<${Import} schema=${schema} onClose=${onClose} onDone=${onDone} />`;
