@@ -281,6 +281,41 @@ test('the edits that a duplicate takes along are not dropped without a question'
   assert.equal((await get('drafts', 'original')).n.N, '0');
 });
 
+test('long names fit on every page', { skip }, async (context) => {
+  const [TableName, IndexName, AttributeName] = ['t', 'i', 'a'].map((letter) => letter.repeat(255));
+  const KeySchema = [{ AttributeName, KeyType: 'HASH' }];
+  await createTable(endpoint, TableName, {
+    KeySchema,
+    AttributeDefinitions: [{ AttributeName, AttributeType: 'S' }],
+    GlobalSecondaryIndexes: [{ IndexName, KeySchema, Projection: { ProjectionType: 'ALL' } }],
+    StreamSpecification: { StreamEnabled: true, StreamViewType: 'KEYS_ONLY' },
+  });
+  const Item = { [AttributeName]: { S: 'v'.repeat(255) } };
+  await api('PutItem', { TableName, Item });
+  await api('CreateBackup', { TableName, BackupName: 'b'.repeat(255) });
+  await fault('throttle', { TableName, Operation: 'PutItem' });
+  await assert.rejects(api('PutItem', { TableName, Item }));
+
+  const tabs = ['items', 'traffic', 'partitions', 'capacity', 'stream', 'backups', 'replicas', 'settings'];
+  for (const path of ['requests', '', 'slow', 'test', 'verification', 'backups', ...tabs.map((tab) => `table/${TableName}/${tab}`)]) {
+const name = path.split('/').at(-1) || 'tables';
+await context.test(name, async () => {
+    await visit(path);
+    await inspect(page, `long-${name}`);
+const oversized = await page.locator('.plain :is(th, td)').evaluateAll((cells) =>
+  cells.filter((cell) => cell.offsetWidth > cell.closest('.scroll').clientWidth).length);
+assert.equal(oversized, 0, 'a cell pushes the later columns out of sight');
+});
+  }
+  await visit(`table/${TableName}`);
+  await page.getByText('Query', { exact: true }).click();
+  await inspect(page, 'long-query');
+  await page.locator('.grid .open').click();
+  await page.getByRole('heading', { name: 'Edit item' }).waitFor();
+  await inspect(page, 'long-editor');
+  await button('Cancel').click();
+});
+
 test('a sign-out that fails hides the data, and says so', { skip }, async () => {
   const port = await freePort();
   process.env.SECRET = 'a-secret-for-the-console-tests';

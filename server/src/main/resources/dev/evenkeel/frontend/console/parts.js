@@ -75,8 +75,8 @@ export function useDraft(start) {
 /**
  * Shows an error with the service's own message.
  *
- * @param {{ error: Error | undefined, localTimes?: boolean }} props set `localTimes` only if the message cannot quote an
- *   item, whose values must appear unchanged
+ * @param {{ error: Error | undefined, localTimes?: boolean }} props set `localTimes` only if the message cannot quote
+ *   an item, whose values must appear unchanged
  */
 export function Problem({ error, localTimes }) {
   if (!error) {
@@ -216,6 +216,15 @@ export function usePage(all, size) {
 }
 
 /**
+ * Cells do not wrap, so a name of 255 characters would push the later columns out of sight.
+ *
+ * @param {any} content a string, an element or a list of them @returns {boolean}
+ */
+const hasLongWord = (content) => (typeof content === 'string' ? /\S{40}/.test(content)
+  : Array.isArray(content) ? content.some(hasLongWord)
+    : Boolean(content?.props) && hasLongWord(content.props.children));
+
+/**
  * A table whose first cell names each row. A heading that starts with `#` marks a column of numbers.
  *
  * @param {{ label: string, headings: string[], rows: any[][], empty?: string }} props
@@ -227,7 +236,8 @@ export function Table({ label, headings, rows, empty }) {
     <div class="scroll" role="region" aria-label=${`${label} table`} tabindex="0"><table class="plain">
       <thead><tr>${headings.map((heading, at) => html`<th scope="col" class=${style(at)}>${
         heading === '' ? html`<span class="sr">Actions</span>` : heading.replace('#', '')}</th>`)}</tr></thead>
-      <tbody>${shown.map(([name, ...cells]) => html`<tr><th scope="row">${name}</th>
-        ${cells.map((cell, at) => html`<td class=${headings[at + 1] === '' ? 'row-actions' : style(at + 1)}>${cell}</td>`)}</tr>`)}</tbody>
+      <tbody>${shown.map(([name, ...cells]) => html`<tr><th scope="row" class=${hasLongWord(name) ? 'long' : ''}>${name}</th>
+        ${cells.map((cell, at) => html`<td class=${
+          headings[at + 1] === '' ? 'row-actions' : hasLongWord(cell) ? 'long' : style(at + 1)}>${cell}</td>`)}</tr>`)}</tbody>
     </table></div>${pager}`;
 }
