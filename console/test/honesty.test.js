@@ -202,8 +202,14 @@ test('a list that began during the period says since when it is recorded', { ski
   for (const path of ['slow', 'overview?minutes=1440']) {
     await visit(path);
     const [time] = (await page.getByText(/^Recorded since/).innerText()).match(/\d\d:\d\d:\d\d/);
-    const seconds = Array.from({ length: (Date.now() - startedMillis) / 1000 + 2 }, (_, at) => startedMillis + 1000 * at);
-    assert.ok(seconds.some((millis) => new Date(millis).toTimeString().startsWith(time)), time);
+    const seconds = Array.from(
+      { length: (Date.now() - startedMillis) / 1000 + 2 },
+      (_, at) => startedMillis + 1000 * at,
+    );
+    assert.ok(
+      seconds.some((millis) => new Date(millis).toTimeString().startsWith(time)),
+      time,
+    );
     await inspect(page, `recorded-since-${path.split('?')[0]}`);
   }
 });
@@ -248,7 +254,10 @@ test('a dry run rejects a time before the window, and a backup name with a space
     assert.ok(await button('Restore').isDisabled());
   };
   await createTable(endpoint, TableName);
-  await api('UpdateContinuousBackups', { TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true } });
+  await api('UpdateContinuousBackups', {
+    TableName,
+    PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true },
+  });
   await visit('table/ledger/backups');
   await button('Back up ledger…').click();
   await page.getByLabel('Backup name').fill('before launch');
@@ -297,15 +306,24 @@ test('long names fit on every page', { skip }, async (context) => {
   await assert.rejects(api('PutItem', { TableName, Item }));
 
   const tabs = ['items', 'traffic', 'partitions', 'capacity', 'stream', 'backups', 'replicas', 'settings'];
-  for (const path of ['requests', '', 'slow', 'test', 'verification', 'backups', ...tabs.map((tab) => `table/${TableName}/${tab}`)]) {
-const name = path.split('/').at(-1) || 'tables';
-await context.test(name, async () => {
-    await visit(path);
-    await inspect(page, `long-${name}`);
-const oversized = await page.locator('.plain :is(th, td)').evaluateAll((cells) =>
-  cells.filter((cell) => cell.offsetWidth > cell.closest('.scroll').clientWidth).length);
-assert.equal(oversized, 0, 'a cell pushes the later columns out of sight');
-});
+  for (const path of [
+    'requests',
+    '',
+    'slow',
+    'test',
+    'verification',
+    'backups',
+    ...tabs.map((tab) => `table/${TableName}/${tab}`),
+  ]) {
+    const name = path.split('/').at(-1) || 'tables';
+    await context.test(name, async () => {
+      await visit(path);
+      await inspect(page, `long-${name}`);
+      const oversized = await page
+        .locator('.plain :is(th, td)')
+        .evaluateAll((cells) => cells.filter((cell) => cell.offsetWidth > cell.closest('.scroll').clientWidth).length);
+      assert.equal(oversized, 0, 'a cell pushes the later columns out of sight');
+    });
   }
   await visit(`table/${TableName}`);
   await page.getByText('Query', { exact: true }).click();
@@ -314,6 +332,78 @@ assert.equal(oversized, 0, 'a cell pushes the later columns out of sight');
   await page.getByRole('heading', { name: 'Edit item' }).waitFor();
   await inspect(page, 'long-editor');
   await button('Cancel').click();
+});
+
+test('leaving during an import needs a confirmation', { skip }, async () => {
+  await createTable(endpoint, 'imported');
+  await visit('table/imported');
+  await fault('throttle', { Operation: 'BatchWriteItem' });
+  await button('Import…').click();
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'a.jsonl', mimeType: 'text/plain', buffer: Buffer.from('{"id":"a"}') });
+  await Promise.all([
+    page.waitForResponse((response) => response.request().headers()['x-amz-target']?.endsWith('BatchWriteItem')),
+    button('Import').click(),
+  ]);
+  const asked = page.waitForEvent('dialog');
+  await page.evaluate(() => history.back());
+  assert.match((await asked).message(), /Stop the import/);
+  await (await asked).dismiss();
+  await api('EvenkeelAdmin_1.ClearFaults');
+  await button('Done').click();
+  assert.ok(await get('imported', 'a'));
+});
+
+test('a failed poll of the permissions leaves the editor its Save button', { skip }, async (context) => {
+  const editor = await newPage();
+  context.after(() => editor.close());
+  await editor.clock.install();
+  await editor.visit(`${endpoint}/console/#/table/orders`);
+  await editor.locator('.grid .open').first().click();
+  await editor.button('Save').waitFor();
+
+  await editor.route('**/calls/permissions', (route) => route.abort());
+  // The second poll starts only after the page has handled the first.
+  for (let polls = 0; polls < 2; polls++) {
+    await Promise.all([
+      editor.waitForEvent('requestfailed', (request) => request.postData()?.includes('"TableName":"orders"')),
+      editor.clock.fastForward(31_000),
+    ]);
+    await editor.clock.runFor(100);
+  }
+  assert.ok(await editor.button('Save').isVisible());
+});
+
+test('a filter that matches nothing gets a hint', { skip }, async () => {
+  await visit('table/orders/items');
+  await button('Add filter').click();
+  await page.getByLabel('Filter attribute').fill('missing');
+  await page.getByLabel('Filter value').fill('1');
+  await button('Scan').click();
+  await page.getByText('Check the spelling, case and spaces of each name').waitFor();
+});
+
+test('the slow requests can be limited to one table', { skip }, async () => {
+  for (const TableName of ['quiet', 'noisy']) {
+    await createTable(endpoint, TableName, { Tags: [{ Key: 'evenkeel:throttle', Value: '1' }] });
+    await assert.rejects(get(TableName, 'a'));
+  }
+  await visit('slow');
+  await page.getByRole('row', { name: 'GetItem noisy' }).waitFor();
+  await page.getByLabel('Table name').fill('quiet');
+  await page.getByRole('row', { name: 'GetItem noisy' }).waitFor({ state: 'detached' });
+  await page.getByRole('row', { name: 'GetItem quiet' }).waitFor();
+});
+
+test('a silence shows its end and its reason, and can be ended', { skip }, async () => {
+  await until(() => api('EvenkeelAdmin_1.SilenceAlarm', { Alarm: 'DiskSpaceLow', Seconds: 3600, Reason: 'new disks' }));
+  await visit('overview');
+  const silence = page.getByText(/is silenced until \d{4}-.*: new disks/);
+  await silence.waitFor();
+  await button('End the silence of DiskSpaceLow…').click();
+  await button('End silence').click();
+  await silence.waitFor({ state: 'detached' });
 });
 
 test('a sign-out that fails hides the data, and says so', { skip }, async () => {
