@@ -45,7 +45,8 @@ EXAMPLES := conformance/src/test/applications/examples
 JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.js $(EXAMPLES)/vitest/*.js \
   examples/shop/src examples/shop/test examples/orders/src examples/orders/test
 # The console's files that are newer than its formatter. Prettier must not change the spaces in their HTML.
-CONSOLE := console/screenshots.js console/test/everyday.test.js console/test/honesty.test.js console/test/servers.js \
+CONSOLE := console/screenshots.js console/test/everyday.test.js console/test/honesty.test.js \
+  console/test/knowledge.test.js console/test/servers.js \
   $(addprefix server/src/main/resources/dev/evenkeel/frontend/console/, \
     attributes.js cluster/disaster.js empty-dialog.js requests.js starting.js test-controls.js)
 PYTHON := clients/python/evenkeel packaging/wheel_builder.py scripts/release-check
