@@ -68,7 +68,7 @@ test('creates a table with its indexes in one form', { skip }, async () => {
   await global.getByLabel('Partition key').fill('status');
   await global.getByLabel('Sort key').fill('a.b');
   await global.getByLabel('Projection').selectOption('INCLUDE');
-  await global.getByLabel('Projected attributes').fill('total\nsay "a, b"\n');
+  await global.getByLabel('Projected attributes').fill('total\n`say "a, b"`\n');
   await global.getByLabel('Read capacity units').fill('7');
   const local = page.getByRole('group', { name: 'Index 2 (local)' });
   await local.getByLabel('Index name').fill('by-total');

@@ -41,7 +41,7 @@ export function KeyInput({ label, value, required, onChange }) {
  * @property {Key} hash
  * @property {Key} range
  * @property {string} projection
- * @property {string} included the projected attributes, one on each line
+ * @property {string} included the projected attributes; see [namesIn]
  * @property {Units} units
  */
 
@@ -57,6 +57,10 @@ const PROJECTIONS = { ALL: 'All attributes', KEYS_ONLY: 'Keys only', INCLUDE: 'K
 /** @param {Draft} draft @returns {Key[]} of the table and all its indexes */
 const keysOf = ({ hash, range, indexes }) =>
   [hash, range, ...indexes.flatMap((index) => [index.hash, index.range])].map(trimmed).filter((key) => key.name !== '');
+
+/** Splits at commas and line ends. Backticks enclose a name that is taken as it is. @param {string} text */
+const namesIn = (text) => [...text.matchAll(/`([^`\n]+)`|[^\s,][^\n,]*/g)]
+  .map(([name, quoted]) => quoted ?? name.trim());
 
 /** Builds the CreateTable request. @param {Draft} draft */
 function requestOf(draft) {
@@ -75,7 +79,7 @@ function requestOf(draft) {
       IndexName: index.name,
       KeySchema: keyMembers(isLocal ? draft.hash : index.hash, index.range).KeySchema,
       Projection: { ProjectionType: index.projection,
-        NonKeyAttributes: index.projection === 'INCLUDE' ? index.included.split(/[\n,]/).map((name) => name.trim()).filter(Boolean) : undefined },
+        NonKeyAttributes: index.projection === 'INCLUDE' ? namesIn(index.included) : undefined },
       ...(!isLocal && capacity(index.units)),
     }));
     return all.length > 0 ? all : undefined;
@@ -158,8 +162,8 @@ function IndexInputs({ draft, at, onChange, onRemove }) {
     ${key('range', index.isLocal ? 'Sort key' : 'Sort key (optional)')}
     <${Choice} label="Projection" options=${PROJECTIONS} value=${index.projection}
       onChange=${(/** @type {string} */ projection) => onChange({ projection })} />
-    ${index.projection === 'INCLUDE' && html`<label>Projected attributes, one on each line<textarea rows="3" required
-      spellcheck=${false} value=${index.included}
+    ${index.projection === 'INCLUDE' && html`<label>Projected attributes, separated by commas or lines. Put a name
+      that contains a comma in backticks.<textarea rows="3" required spellcheck=${false} value=${index.included}
       onInput=${(/** @type {any} */ event) => onChange({ included: event.target.value })}></textarea></label>`}
     ${!index.isLocal && draft.mode === 'PROVISIONED' && html`<${UnitsInput} value=${index.units}
       onChange=${(/** @type {object} */ changed) => onChange({ units: { ...index.units, ...changed } })} />`}
