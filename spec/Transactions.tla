@@ -29,6 +29,8 @@ VARIABLES
   finishes, finished,      \* Finish requests (transaction, group, whether to commit) and their responses
   co,                      \* the state of each coordinator
   asked,                   \* transactions whose group has reported no marker and advanced its epoch
+  opening,                 \* transactions whose Begin is in flight, sent together with their Prepare
+  fenced,                  \* transactions with a lock whose deadline the ledger's commit time has passed
   look, still,             \* the reader's first-round results; the groups that it has validated
   crashes, forgotten,
   decided, ctime           \* ghosts: all committed transactions and their commit timestamps
@@ -37,7 +39,8 @@ group  == <<lock, item, clock, mark, epoch>>
 sent   == <<requests, prepared, finishes, finished, asked>>
 reader == <<look, still>>
 ghosts == <<decided, ctime>>
-vars   == <<ledger, group, sent, co, reader, crashes, forgotten, ghosts>>
+early  == <<opening, fenced>>
+vars   == <<ledger, group, sent, co, reader, crashes, forgotten, ghosts, early>>
 
 NoTx   == "none"
 Groups == UNION {Of[t] : t \in Txs}
@@ -57,6 +60,7 @@ Init ==
   /\ mark = [g \in Groups |-> {}] /\ epoch = [g \in Groups |-> 0]
   /\ requests = {} /\ prepared = {} /\ finishes = {} /\ finished = {} /\ asked = {}
   /\ co = [t \in Txs |-> "idle"]
+  /\ opening = {} /\ fenced = {}
   /\ look = <<>> /\ still = {}
   /\ crashes = 0 /\ forgotten = 0 /\ decided = {} /\ ctime = [t \in Txs |-> 0]
 
@@ -74,6 +78,23 @@ Begin(t) ==
   /\ co' = [co EXCEPT ![t] = "begun"]
   /\ requests' = requests \cup {<<t, g, epoch[g]>> : g \in Of[t]}
   /\ UNCHANGED <<group, prepared, finishes, finished, asked, reader, crashes, forgotten, ghosts>>
+
+(* A multi-group transaction may instead send Begin and Prepare together. *)
+Start(t) ==
+  /\ co[t] = "idle" /\ t \notin Alone
+  /\ co' = [co EXCEPT ![t] = "started"] /\ opening' = opening \cup {t}
+  /\ requests' = requests \cup {<<t, g, epoch[g]>> : g \in Of[t]}
+  /\ UNCHANGED <<ledger, group, prepared, finishes, finished, asked, reader, crashes, forgotten, ghosts, fenced>>
+
+(* Its entry may arrive at any time, even after a crash. The entry's commit   *)
+(* time shows the coordinator whether a lock's deadline had passed. It then   *)
+(* gives up, which is safe in the same way as a crash.                        *)
+Arrive(t) ==
+  /\ t \in opening /\ Entry(t).st = "free"
+  /\ opening' = opening \ {t}
+  /\ ledger' = [ledger EXCEPT ![Token[t]] = [tx |-> t, st |-> "begun", c |-> 0]]
+  /\ co' = [co EXCEPT ![t] = IF @ = "started" /\ (t \notin fenced \/ Bug("commitLate")) THEN "begun" ELSE "dead"]
+  /\ UNCHANGED <<group, sent, reader, crashes, forgotten, ghosts, fenced>>
 
 (* The commit point of a multi-group transaction. *)
 Commit(t) ==
@@ -97,7 +118,7 @@ Answer(t) ==
   /\ UNCHANGED <<ledger, group, sent, reader, crashes, forgotten, ghosts>>
 
 Crash(t) ==
-  /\ co[t] \in {"begun", "committed"} /\ crashes < MaxCrash
+  /\ co[t] \in {"started", "begun", "committed"} /\ crashes < MaxCrash
   /\ crashes' = crashes + 1 /\ co' = [co EXCEPT ![t] = "dead"]
   /\ UNCHANGED <<ledger, group, sent, reader, forgotten, ghosts>>
 
@@ -148,13 +169,21 @@ Cancel(t) ==
   /\ Step(t, "canceled")
   /\ UNCHANGED <<group, sent, co, reader, crashes, forgotten, ghosts>>
 
+(* Before it releases a lock that has no entry, recovery moves the ledger's   *)
+(* commit time beyond the lock's deadline.                                    *)
+Fence(t) ==
+  /\ t \notin fenced /\ Entry(t).tx # t /\ \E g \in Of[t] : lock[g] = t
+  /\ fenced' = fenced \cup {t}
+  /\ UNCHANGED <<ledger, group, sent, co, reader, crashes, forgotten, ghosts, opening>>
+
 (* Sends Finish once the ledger has determined the transaction's outcome. *)
 SendFinish(t, g) ==
   /\ g \in Of[t] /\ t \notin Alone
   /\ \E commits \in BOOLEAN :
        /\ IF commits THEN Is(t, "committed") \/ Is(t, "done")
           ELSE /\ lock[g] = t
-               /\ \/ Entry(t).tx # t \/ Entry(t).st = "canceled"
+               /\ \/ Entry(t).tx # t /\ (t \in fenced \/ Bug("releaseUnfenced"))
+                  \/ Is(t, "canceled")
                   \/ Bug("giveUpBegun") /\ Entry(t).st = "begun"
        /\ <<t, g, commits>> \notin finishes
        /\ finishes' = finishes \cup {<<t, g, commits>>}
@@ -187,7 +216,7 @@ Done(t) ==
 (* The ledger entry expires after ten minutes. Reusing its token then starts  *)
 (* a new transaction.                                                         *)
 Forget(t) ==
-  /\ forgotten < MaxForget /\ \A u \in Txs : Token[u] = Token[t] => co[u] # "idle"
+  /\ forgotten < MaxForget /\ \A u \in Txs : Token[u] = Token[t] => co[u] # "idle" /\ u \notin opening
   /\ Is(t, "done") \/ Is(t, "canceled")
   /\ forgotten' = forgotten + 1 /\ ledger' = [ledger EXCEPT ![Token[t]] = Free]
   /\ UNCHANGED <<group, sent, co, reader, crashes, ghosts>>
@@ -207,7 +236,7 @@ LookAgain(g) ==
   /\ still' = still \cup {g}
   /\ UNCHANGED <<ledger, group, sent, co, look, crashes, forgotten, ghosts>>
 
-Next ==
+Other ==
   \/ \E t \in Txs :
        \/ Begin(t) \/ Commit(t) \/ Answer(t) \/ Crash(t) \/ Cancel(t) \/ Done(t) \/ Forget(t)
        \/ AskMark(t) \/ Unmark(t)
@@ -215,6 +244,8 @@ Next ==
        \/ \E g \in Of[t] : \/ SendFinish(t, g)
                            \/ \E commits \in BOOLEAN : Finish(t, g, commits)
   \/ \E g \in Reads : Look(g) \/ LookAgain(g)
+Next == \/ \E t \in Txs : Start(t) \/ Arrive(t) \/ Fence(t)
+        \/ Other /\ UNCHANGED early
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------

@@ -8,6 +8,7 @@ package dev.evenkeel.data.model;
 public enum Feature {
   WHOLE_BACKUPS("backups with whole transactions"),
   TOKEN_SCOPES("transaction tokens that cover the whole request"),
+  OVERLAPPED_BEGIN("transactions in three round trips"),
   STORED_RECEIVERS("storing alarm receivers as cluster settings");
 
   /// The version of data that records none: that of a cluster which was never finalized.

@@ -24,6 +24,7 @@ import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.control.trigger.api.TriggerOperations;
 import dev.evenkeel.control.upgrade.UpgradeService;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Operation;
@@ -188,7 +189,8 @@ final class Wiring {
             () -> base.nodes.stream().flatMap(node -> node.needingMaintenance().stream()),
             base.router,
             base.catalogue::ledger,
-            base.refresher::isGroup);
+            base.refresher::isGroup,
+            () -> base.startupState.version().allows(Feature.OVERLAPPED_BEGIN));
     transactions.start(base.runner);
     return transactions;
   }

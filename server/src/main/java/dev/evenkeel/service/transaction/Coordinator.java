@@ -27,6 +27,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ public final class Coordinator {
   private final TransactionResolver resolver;
   private final AsyncCleanup cleanup;
   private final Probes probes;
+  private final OverlappedBegin overlap;
 
   /// The latest known epoch of each group; see `CommitMarker`.
   private final Map<Long, Long> epochs = new ConcurrentHashMap<>();
@@ -63,7 +65,9 @@ public final class Coordinator {
       Ledger ledger,
       TransactionResolver resolver,
       AsyncCleanup cleanup,
-      Probes probes) {
+      Probes probes,
+      OverlappedBegin overlap) {
+    this.overlap = overlap;
     this.environment = environment;
     this.partitions = partitions;
     this.ledger = ledger;
@@ -96,7 +100,13 @@ public final class Coordinator {
       }
       fits = isSplit(outcome);
     }
-    return begin(token, scope, actions, fits, reserve);
+    Bytes digest = scope.stored(TransactionCodec.digest(actions), actions);
+    Work work = new Work(actions, byGroup(actions), digest);
+    @Nullable WriteResult result =
+        work.positions.size() > 1 && overlap.isAllowed()
+            ? beginWhilePreparing(token, work, reserve)
+            : null;
+    return result != null ? result : begin(token, scope, work, fits, reserve);
   }
 
   /// Whether the request addressed a partition that has been split. If so, the participating groups
@@ -150,24 +160,12 @@ public final class Coordinator {
   ///
   /// @param fits whether a single-group transaction may fit into one log entry
   private WriteResult begin(
-      @Nullable String token,
-      TokenScope scope,
-      List<TransactionAction> actions,
-      boolean fits,
-      LongConsumer reserve) {
-    Bytes digest = scope.stored(TransactionCodec.digest(actions), actions);
+      @Nullable String token, TokenScope scope, Work first, boolean fits, LongConsumer reserve) {
     boolean mayBeSingleEntry = fits;
     for (int attempts = 0; attempts < BEGIN_ATTEMPTS_MAX; attempts++) {
-      Work work = new Work(actions, byGroup(actions), digest);
+      Work work = new Work(first.actions, byGroup(first.actions), first.digest);
       boolean isSingleEntry = mayBeSingleEntry && work.groups().size() == 1;
-      TransactionId id = newId();
-      String key = token == null ? "id/" + id.text() : "token/" + token;
-      long epoch = epochs.getOrDefault(work.groups().getFirst(), 0L);
-      LedgerEntry entry =
-          LedgerEntry.begun(
-              new Transaction(id, key),
-              work.digest,
-              new LedgerEntry.Scope(work.groups(), isSingleEntry, epoch));
+      LedgerEntry entry = newEntry(token, work, isSingleEntry);
       WriteOutcome begun = ledger.begin(entry);
       if (begun instanceof WriteOutcome.ConditionFailed(var item) && item != null) {
         LedgerEntry other = LedgerEntry.of(item);
@@ -180,7 +178,7 @@ public final class Coordinator {
       switch (begun) {
         case WriteOutcome.Applied _ -> {
           if (!isSingleEntry) {
-            WriteResult result = twoPhaseCommit(entry, work, new ReturnedItems(reserve));
+            WriteResult result = commitOrAbort(entry, work, prepare(entry, work, reserve));
             if (result == null) {
               continue;
             }
@@ -244,6 +242,16 @@ public final class Coordinator {
         && now.state() == State.DONE;
   }
 
+  private LedgerEntry newEntry(@Nullable String token, Work work, boolean isSingleEntry) {
+    TransactionId id = newId();
+    String key = token == null ? "id/" + id.text() : "token/" + token;
+    long epoch = epochs.getOrDefault(work.groups().getFirst(), 0L);
+    return LedgerEntry.begun(
+        new Transaction(id, key),
+        work.digest,
+        new LedgerEntry.Scope(work.groups(), isSingleEntry, epoch));
+  }
+
   private TransactionId newId() {
     randomLock.lock();
     try {
@@ -277,15 +285,47 @@ public final class Coordinator {
 
   // Multi-group transactions.
 
-  /// Runs two-phase commit. Returns null, with nothing applied, if a partition was split in the
-  /// meantime.
-  private @Nullable WriteResult twoPhaseCommit(
-      LedgerEntry entry, Work work, ReturnedItems returned) {
-    SequencedMap<Long, WriteOutcome> prepared =
-        partitions.changes(
-            entry.groups(),
-            group -> new Request.Prepare(group, entry.transaction(), work.of(group)),
-            returned::ofPrepare);
+  /// Runs a transaction whose entry and locks are written at the same time; see [OverlappedBegin].
+  /// Returns null, with nothing applied, if it must begin again with its entry first.
+  private @Nullable WriteResult beginWhilePreparing(
+      @Nullable String token, Work work, LongConsumer reserve) {
+    LedgerEntry entry = newEntry(token, work, false);
+    Supplier<WriteOutcome> pending = ledger.startBegin(entry);
+    SequencedMap<Long, WriteOutcome> prepared = prepare(entry, work, reserve);
+    WriteOutcome begun = pending.get();
+    if (begun instanceof WriteOutcome.Transacted(long micros, _)) {
+      if (OverlappedBegin.isInTime(micros, prepared.values())) {
+        return commitOrAbort(entry, work, prepared);
+      }
+      probes.hit("transaction.begun-late");
+      ledger.cancel(entry);
+    }
+    // Only this coordinator could commit the locks.
+    boolean isReleased = resolver.releaseLocks(entry);
+    if (begun instanceof WriteOutcome.Canceled) {
+      // The token is in use, and the earlier transaction decides the response.
+      return null;
+    }
+    overlap.pause();
+    return switch (begun) {
+      case WriteOutcome.Unknown(var reason) -> new WriteResult.Unavailable(reason);
+      case WriteOutcome.Unavailable(var reason) -> new WriteResult.Unavailable(reason);
+      default ->
+          isReleased ? null : new WriteResult.Unavailable("an earlier attempt still holds locks");
+    };
+  }
+
+  private SequencedMap<Long, WriteOutcome> prepare(
+      LedgerEntry entry, Work work, LongConsumer reserve) {
+    return partitions.changes(
+        entry.groups(),
+        group -> new Request.Prepare(group, entry.transaction(), work.of(group)),
+        new ReturnedItems(reserve)::ofPrepare);
+  }
+
+  /// Returns null, with nothing applied, if a partition was split in the meantime.
+  private @Nullable WriteResult commitOrAbort(
+      LedgerEntry entry, Work work, SequencedMap<Long, WriteOutcome> prepared) {
     long micros = 0;
     long bytes = 0;
     for (WriteOutcome outcome : prepared.values()) {

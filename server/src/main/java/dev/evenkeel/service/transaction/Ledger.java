@@ -10,6 +10,7 @@ import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.ReadRejected;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
+import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.codec.BinaryItem;
@@ -39,7 +40,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Records the outcome of each transaction and the use of each client token. The ledger is an
-/// internal table with its own partitions. All methods block.
+/// internal table with its own partitions. Methods block unless noted otherwise.
 final class Ledger {
   /// How long an entry is retained after its transaction has ended.
   static final Duration RETENTION = Duration.ofMinutes(10);
@@ -88,6 +89,29 @@ final class Ledger {
   /// @return `Applied`, `ConditionFailed` with the conflicting entry, or another failure
   WriteOutcome begin(LedgerEntry entry) {
     return write(entry, condition(FREE, null), new ItemWrite.Change.Put(entry.item()));
+  }
+
+  /// Like [#begin], but does not block.
+  ///
+  /// @return waits for `Transacted` with the entry's commit time, `Canceled` if its key is in use,
+  ///   or another failure
+  Supplier<WriteOutcome> startBegin(LedgerEntry entry) {
+    ItemWrite write =
+        itemWrite(
+            entry.transaction(), condition(FREE, null), new ItemWrite.Change.Put(entry.item()));
+    return partitions.start(
+        new Request.Transact(
+            partitions.group(write), null, List.of(new TransactionAction(write, false))));
+  }
+
+  /// Makes every later write of a transaction's entry have a commit time after the given one.
+  ///
+  /// @return false if the ledger is unavailable
+  boolean closeTime(Transaction transaction, long micros) {
+    long group =
+        partitions.group(new ItemKey(schema(partitioning()), new S(transaction.ledgerKey()), null));
+    return partitions.change(new Request.CloseTime(group, micros))
+        instanceof WriteOutcome.Transacted;
   }
 
   /// Like [#begin], but also replaces the entry of a canceled transaction with the same key.

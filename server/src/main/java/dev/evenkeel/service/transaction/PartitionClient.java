@@ -20,9 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// Sends requests to partitions and waits for their responses. All methods block.
+/// Sends requests to partitions and waits for their responses. Methods block unless noted
+/// otherwise.
 final class PartitionClient {
   private final RequestRouter router;
 
@@ -42,6 +44,12 @@ final class PartitionClient {
 
   WriteOutcome change(Request.Change change) {
     return await(begin(change), WriteOutcome.Unknown::new);
+  }
+
+  /// Sends a change without blocking, and returns what waits for its outcome.
+  Supplier<WriteOutcome> start(Request.Change change) {
+    CompletableFuture<WriteOutcome> outcome = begin(change);
+    return () -> await(outcome, WriteOutcome.Unknown::new);
   }
 
   /// Sends a change to several groups in parallel and returns their outcomes in the given order.

@@ -104,6 +104,11 @@ final class TransactionRecovery {
   ///
   /// @return whether it is a marker that can be removed, because the ledger no longer depends on it
   private boolean resolve(long group, PendingTransaction pending) {
+    return resolve(group, pending, false);
+  }
+
+  /// @param isFenced whether an entry that is missing now can no longer commit the lock
+  private boolean resolve(long group, PendingTransaction pending, boolean isFenced) {
     Transaction transaction = pending.transaction();
     if (!(ledger.read(transaction.ledgerKey()) instanceof Ledger.Found.Entry(var entry))) {
       return false;
@@ -115,6 +120,11 @@ final class TransactionRecovery {
         return false;
       }
       return true;
+    }
+    if (!isSameTransaction && !isFenced) {
+      // The entry may still be on its way; see OverlappedBegin.
+      return ledger.closeTime(transaction, OverlappedBegin.deadline(pending.sinceMicros()))
+          && resolve(group, pending, true);
     }
     State state = isSameTransaction ? entry.state() : State.CANCELED;
     if (isSameTransaction && state == State.BEGUN) {

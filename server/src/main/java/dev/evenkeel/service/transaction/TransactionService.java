@@ -9,6 +9,7 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ public final class TransactionService {
   /// @param localReplicas the local replicas that may hold locks or commit markers
   /// @param ledger returns the ledger's latest known partitioning
   /// @param exists whether a group's table still exists
+  /// @param isFinalized see [OverlappedBegin]
   public static TransactionService of(
       Environment environment,
       Supplier<TrustedTime> time,
@@ -37,14 +39,22 @@ public final class TransactionService {
       Supplier<Stream<? extends LocalReplica>> localReplicas,
       RequestRouter router,
       Supplier<Partitioning> ledger,
-      LongPredicate exists) {
+      LongPredicate exists,
+      BooleanSupplier isFinalized) {
     PartitionClient partitions = new PartitionClient(router);
     Ledger entries = new Ledger(ledger, partitions, router, environment, time);
     AsyncCleanup cleanup = new AsyncCleanup(environment.tasks(), partitions, entries);
     TransactionResolver resolver =
         new TransactionResolver(partitions, entries, cleanup, telemetry.probes(), exists);
     Coordinator coordinator =
-        new Coordinator(environment, partitions, entries, resolver, cleanup, telemetry.probes());
+        new Coordinator(
+            environment,
+            partitions,
+            entries,
+            resolver,
+            cleanup,
+            telemetry.probes(),
+            new OverlappedBegin(environment.clock(), isFinalized));
     TransactionRecovery recovery =
         new TransactionRecovery(
             environment, localReplicas, partitions, entries, resolver, telemetry.probes());

@@ -25,10 +25,11 @@
 ///
 /// Invariants (see `docs/internals/transactions.md` for why they suffice):
 ///
-/// - Nothing is prepared before the ledger has the entry. Only its coordinator commits a
-///   multi-group transaction. An entry leaves *begun* only once.
+/// - A lock commits only if its entry was written before it, or by its deadline
+///   ([OverlappedBegin]).
+/// - Only its coordinator commits a multi-group transaction. An entry leaves *begun* only once.
 /// - A committed entry is kept until every group has finished. A lock whose entry is missing, or
-///   belongs to another transaction, therefore comes from a transaction that did not commit.
+///   belongs to another transaction, therefore comes from a transaction that has not committed.
 /// - A single-group transaction can commit only in the group epoch recorded in its ledger entry. To
 ///   abort it, a node advances the group's epoch before canceling the entry.
 /// - A commit marker is kept until the ledger entry has left *begun*, so a committed single-group

@@ -56,7 +56,8 @@ final class InputsTest {
             Stream::of,
             router,
             () -> new Partitioning(1, 1),
-            _ -> true);
+            _ -> true,
+            () -> true);
     ItemService items =
         new ItemService(
             tables.catalogue,

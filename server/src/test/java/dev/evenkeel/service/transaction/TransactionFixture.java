@@ -103,8 +103,20 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
   private final Probes probes = new Telemetry().probes();
   final TransactionResolver resolver =
       new TransactionResolver(partitions, ledger, cleanup, probes, group -> exists.test(group));
-  final Coordinator coordinator =
-      new Coordinator(environment, partitions, ledger, resolver, cleanup, probes);
+
+  /// Writes the entry before the locks, as every coordinator does after a failed attempt.
+  final Coordinator coordinator = coordinator(false);
+
+  Coordinator coordinator(boolean overlaps) {
+    return new Coordinator(
+        environment,
+        partitions,
+        ledger,
+        resolver,
+        cleanup,
+        probes,
+        new OverlappedBegin(environment.clock(), () -> overlaps));
+  }
 
   /// A fault injected into a request.
   enum Fault {
@@ -232,9 +244,14 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
 
   @Override
   public void afterEach(ExtensionContext context) throws IOException {
-    loops.forEach(Runnable::run);
-    awaitLoops();
+    stopLoops();
     node.close();
+  }
+
+  void stopLoops() {
+    loops.forEach(Runnable::run);
+    loops.clear();
+    awaitLoops();
   }
 
   // Time.
@@ -447,7 +464,8 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
         () -> node.node().needingMaintenance().stream(),
         router,
         () -> WHOLE_LEDGER,
-        group -> exists.test(group));
+        group -> exists.test(group),
+        () -> true);
   }
 
   /// Returns the names of all loops that were started, including those that have ended.

@@ -25,6 +25,22 @@ class TransactionBugsTest extends MutantSuite {
             .caughtBy(
                 "TransactionRecoveryTest.releasesLocksOfCanceledTransaction",
                 "assertThat(groups.values()).isEmpty()"),
+        mutant("commits although its entry was late")
+            .patch(
+                "service/transaction/OverlappedBegin.java",
+                "entryMicros > deadline(lockMicros)",
+                "lockMicros < 0")
+            .caughtBy(
+                "OverlappedBeginTest.anEntryThatFollowsTheReleaseOfALockDoesNotCommitTheOthers",
+                "isEqualTo(\"newnew\")"),
+        mutant("releases a lock whose entry may still arrive")
+            .patch(
+                "service/transaction/TransactionRecovery.java",
+                "return resolve(group, pending, false);",
+                "return resolve(group, pending, true);")
+            .caughtBy(
+                "OverlappedBeginTest.anEntryThatFollowsTheReleaseOfALockDoesNotCommitTheOthers",
+                "isEqualTo(\"newnew\")"),
         mutant("applies a transaction in only one of its groups")
             .patch(
                 "service/transaction/TransactionResolver.java",
