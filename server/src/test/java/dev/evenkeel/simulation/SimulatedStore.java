@@ -6,6 +6,7 @@ import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.storage.PrecedingLog;
 import dev.evenkeel.engine.storage.StoreGauges;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,14 @@ public final class SimulatedStore implements ItemStore {
   private boolean failsFlushes;
   private int failures;
   private BiConsumer<byte[], byte[]> observer = (_, _) -> {};
+
+  private @Nullable PrecedingLog log;
+
+  /// The log's position at each batch since the last complete flush, and how many of those batches
+  /// a later flush has saved.
+  private final List<Long> positions = new ArrayList<>();
+
+  private int saved;
 
   SimulatedStore(RandomGenerator random) {
     this.random = random;
@@ -88,6 +97,8 @@ public final class SimulatedStore implements ItemStore {
   /// Erases all data.
   void wipe() {
     store = MemoryItemStore.forSimulation();
+    forgetBatches();
+    log = null;
   }
 
   /// Returns all keys and values.
@@ -120,9 +131,27 @@ public final class SimulatedStore implements ItemStore {
   }
 
   /// Loses some or all unflushed batches. A real store flushes automatically when its memory fills,
-  /// so it can be ahead of the last explicit flush.
+  /// so it can be ahead of the last explicit flush, but not of the log.
   void crash() {
-    store.crash(random.nextBoolean() ? 0 : random.nextInt(store.unflushedBatches() + 1));
+    store.crash(random.nextBoolean() ? saved : random.nextInt(saved, flushable() + 1));
+    forgetBatches();
+    log = null;
+  }
+
+  private int flushable() {
+    long durable = log == null ? Long.MAX_VALUE : log.durable();
+    return (int) positions.stream().takeWhile(each -> each <= durable).count();
+  }
+
+  private void forgetBatches() {
+    positions.clear();
+    saved = 0;
+  }
+
+  @Override
+  public void follow(PrecedingLog next) {
+    positions.replaceAll(_ -> 0L);
+    log = next;
   }
 
   @Override
@@ -145,12 +174,14 @@ public final class SimulatedStore implements ItemStore {
   public void write(Batch batch) throws IOException {
     failWhenFull();
     store.write(((ObservedBatch) batch).batch());
+    positions.add(log == null ? 0 : log.appended());
   }
 
   @Override
   public void writeBlocking(Batch batch) throws IOException {
     failWhenFull();
     store.writeBlocking(((ObservedBatch) batch).batch());
+    positions.add(log == null ? 0 : log.appended());
   }
 
   @Override
@@ -173,7 +204,16 @@ public final class SimulatedStore implements ItemStore {
       failures++;
       throw new IOException("the store cannot be flushed: No space left on device");
     }
+    // This call cannot wait for the log, so it leaves out the batches that would have to.
+    if (flushable() < positions.size()) {
+      // A stopped store rejects this write as it would the flush.
+      store.writeBlocking(store.batch());
+      positions.add(positions.getLast());
+      saved = flushable();
+      return;
+    }
     store.flush();
+    forgetBatches();
   }
 
   @Override

@@ -65,6 +65,9 @@ public interface ItemStore extends AutoCloseable {
   /// Blocks until all earlier writes are durable.
   void flush() throws IOException;
 
+  /// Makes no write durable before the log's records that preceded it.
+  default void follow(PrecedingLog log) {}
+
   /// Frees the disk space of deleted and replaced values. Blocks, for hours if the store is large,
   /// but ends soon after [#retire].
   default void compact() throws IOException {}

@@ -280,6 +280,11 @@ public final class RocksItemStore implements ItemStore {
   }
 
   @Override
+  public void follow(PrecedingLog log) {
+    tuning.barrier().follow(log);
+  }
+
+  @Override
   public void flush() throws IOException {
     deferred.drain();
     begin();

@@ -100,6 +100,7 @@ final class RocksTuning implements AutoCloseable {
   private final SstPartitionerFactory fileBoundaries = new SstPartitionerFixedPrefixFactory(1);
 
   private final SstFileManager deletions = deletions();
+  private final FlushBarrier barrier = new FlushBarrier();
   private final RateLimiter limiter =
       new RateLimiter(
           CompactionPace.FULL_SPEED,
@@ -111,7 +112,7 @@ final class RocksTuning implements AutoCloseable {
     this.memory = memory;
     filter = new BloomFilter(FILTER_BITS_PER_KEY);
     options = evictingDeletedFiles();
-    options.setCreateIfMissing(true).setTableFormatConfig(blocks());
+    options.setCreateIfMissing(true).setTableFormatConfig(blocks()).setListeners(List.of(barrier));
     memtables(settings);
     levels();
     files();
@@ -120,6 +121,10 @@ final class RocksTuning implements AutoCloseable {
 
   Options options() {
     return options;
+  }
+
+  FlushBarrier barrier() {
+    return barrier;
   }
 
   /// See [CompactionPace].
@@ -254,5 +259,6 @@ final class RocksTuning implements AutoCloseable {
     deletions.close();
     filter.close();
     fileBoundaries.close();
+    barrier.close();
   }
 }

@@ -6,7 +6,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -38,6 +40,16 @@ final class GroupCommit implements SegmentAllocator.Listener {
 
   /// Records not yet in a batch, oldest first.
   private final Deque<PendingRecord> backlog = new ArrayDeque<>();
+
+  /// The number of records that have been moved to the backlog.
+  private long drained;
+
+  /// See [Log#durable]. May be read by any thread.
+  private volatile long written;
+
+  private final List<Awaited> awaited = new ArrayList<>(0);
+
+  private record Awaited(long records, CompletableFuture<Void> done) {}
 
   private final BatchBuffer batch = new BatchBuffer();
 
@@ -154,6 +166,28 @@ final class GroupCommit implements SegmentAllocator.Listener {
     writer.execute(() -> result.complete(retention.pins(segmentsMax)));
   }
 
+  /// See [Log#sync].
+  void await(long records, CompletableFuture<Void> done) {
+    writer.execute(() -> {
+      awaited.add(new Awaited(records, done));
+      step();
+      notifyAwaited();
+    });
+  }
+
+  private void notifyAwaited() {
+    if (ended || failure != null || (!syncing && !backlog.isEmpty() && allocator.isStarved())) {
+      written = Long.MAX_VALUE;
+    } else if (!syncing) {
+      written = drained - backlog.size();
+    }
+    awaited.removeIf(each -> each.records <= written && each.done.complete(null));
+  }
+
+  long written() {
+    return written;
+  }
+
   void retire(long group) {
     writer.execute(() -> {
       if (active != null) {
@@ -208,6 +242,7 @@ final class GroupCommit implements SegmentAllocator.Listener {
     if (closing != null && isDone()) {
       end(closing);
     }
+    notifyAwaited();
   }
 
   /// Whether no sync is in progress and nothing more can be written.
@@ -218,7 +253,9 @@ final class GroupCommit implements SegmentAllocator.Listener {
 
   /// Fills the batch. Returns false if there are no records or no segment to write them to.
   private boolean gather() {
+    int before = backlog.size();
     queue.drainTo(backlog);
+    drained += backlog.size() - before;
     while (active == null || !gatherInto(active)) {
       if (next == null || (active != null && backlog.isEmpty())) {
         return false;
@@ -293,6 +330,7 @@ final class GroupCommit implements SegmentAllocator.Listener {
       times.ended(now);
       locator.add(segment.number(), segment.end(), records);
       segment.grow(batch.bytes());
+      notifyAwaited();
       publish();
       acknowledgements.durable(lastBatch, records, segment);
       batch.clear();

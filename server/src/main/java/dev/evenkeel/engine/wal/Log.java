@@ -33,6 +33,7 @@ public final class Log implements AutoCloseable {
   private final SegmentAllocator allocator;
   private final GroupCommit commit;
   private final AtomicBoolean hasDeferralTimer = new AtomicBoolean();
+  private final AtomicLong appended = new AtomicLong();
   private volatile boolean closed;
 
   private Log(
@@ -165,6 +166,8 @@ public final class Log implements AutoCloseable {
       pendingBytes.addAndGet(-cost);
       return outcome;
     }
+    // Counted first, so that the count covers all records that precede this one in the queue.
+    appended.incrementAndGet();
     queue.add(record);
     if (!isDeferred || pendingBytes.get() > DEFERRED_BYTES_MAX) {
       requestSync();
@@ -172,6 +175,28 @@ public final class Log implements AutoCloseable {
       tasks.after(DEFERRAL, this::endDeferral);
     }
     return outcome;
+  }
+
+  /// Returns the number of records that all groups have appended since the log was opened.
+  public long appended() {
+    return appended.get();
+  }
+
+  /// Returns how many of those are durable, or have been dropped with their group. Returns
+  /// `Long.MAX_VALUE` if the log has failed, ended or run out of space, because waiting is then
+  /// futile.
+  public long durable() {
+    return commit.written();
+  }
+
+  /// Completes once [#durable] has reached the count.
+  public CompletableFuture<Void> sync(long records) {
+    if (closed || durable() >= records) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> synced = new CompletableFuture<>();
+    commit.await(records, synced);
+    return synced;
   }
 
   private void endDeferral() {

@@ -163,6 +163,8 @@ final class Checkpointer implements AutoCloseable {
   }
 
   private boolean flush() {
+    // The store would wait for the log too, but in native code.
+    log.sync(log.appended()).join();
     return CompletableFuture.supplyAsync(this::flushStore, flushes).join();
   }
 

@@ -281,6 +281,7 @@ public final class StorageNode implements AutoCloseable {
       log.close();
       throw e;
     }
+    setup.store.follow(new StoreLog(log));
     node.start(setup.zones);
     return node;
   }

@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +42,46 @@ class RocksItemStoreTest extends ItemStoreContract {
         .isInstanceOf(IOException.class)
         .hasMessageContaining(settings().directory().toString())
         .hasMessageContaining("lock");
+  }
+
+  @Test
+  void anAutomaticFlushWaitsForTheLog() throws Exception {
+    CompletableFuture<Long> requested = new CompletableFuture<>();
+    CompletableFuture<Void> synced = new CompletableFuture<>();
+    Path directory = parent.resolve("other");
+    try (RocksItemStore store =
+        DiskStores.open(RocksSettings.of(directory).withMemtableBytes(256 << 10))) {
+      store.follow(
+          new PrecedingLog() {
+            @Override
+            public long appended() {
+              return 7;
+            }
+
+            @Override
+            public long durable() {
+              return synced.isDone() ? 7 : 0;
+            }
+
+            @Override
+            public CompletableFuture<Void> sync(long position) {
+              requested.complete(position);
+              return synced;
+            }
+          });
+      for (int i = 0; i < 2; i++) {
+        try (Batch batch = store.batch()) {
+          batch.put(key("a" + i), new byte[300 << 10]);
+          store.writeBlocking(batch);
+        }
+      }
+
+      assertThat(requested.get(30, TimeUnit.SECONDS)).isEqualTo(7);
+      assertThat(directory).isDirectoryNotContaining("glob:**.sst");
+      synced.complete(null);
+      store.flush();
+      assertThat(directory).isDirectoryContaining("glob:**.sst");
+    }
   }
 
   @Test

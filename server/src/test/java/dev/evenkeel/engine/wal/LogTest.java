@@ -84,6 +84,25 @@ class LogTest {
   }
 
   @Test
+  void aSyncWaitsForTheEarlierRecordsOfAllGroups() throws IOException {
+    LogRun run = LogRun.begin(19);
+    append(run, 2, 3);
+    run.world().settle();
+    run.log()
+        .group(1, new RecordingListener(new ArrayList<>()))
+        .appendDeferred((byte) 1, 1, 1, new byte[1]);
+
+    var synced = run.log().sync(run.log().appended());
+    run.world().settle();
+    assertThat(synced).isNotDone();
+    assertThat(run.log().durable()).isEqualTo(3);
+
+    run.world().passTime(Log.DEFERRAL);
+    assertThat(synced).isCompleted();
+    assertThat(run.log().durable()).isEqualTo(4);
+  }
+
+  @Test
   void durableReportsAppendNumbersNotSlots() throws IOException {
     LogRun run = LogRun.begin(19);
     RecordingListener listener = new RecordingListener(new ArrayList<>());

@@ -25,6 +25,14 @@ class ArchiveBugsTest extends MutantSuite {
                 "replica.progress().durableSlot() >= SLOT",
                 "true")
             .caughtBy("PreloadTest.restoreWaitsUntilItsItemsAreOnDisk", "contains(\"CREATING\")"),
+        mutant("flushes the store ahead of the log")
+            .patch(
+                "replication/storagenode/StorageNode.java",
+                "setup.store.follow(new StoreLog(log));",
+                "")
+            .caughtBy(
+                "PowerFailureTest.aLeaderWithASlowLogCostsNoReplicaItsLog",
+                "the replicas that were copied"),
         mutant("omits the last batch of a preload")
             .patch("replication/replica/Preload.java", "addToBulk(List.of(), 0);", "")
             .caughtBy(
