@@ -16,6 +16,14 @@ final class Program {
 
   private Program() {}
 
+  /// Returns the command that runs Evenkeel for this JVM.
+  static List<String> find() {
+    return find(
+        System.getProperty(PROPERTY),
+        System.getenv(),
+        Program.class.getResource("/" + BundledProgram.SCRIPT));
+  }
+
   /// Returns the command that runs Evenkeel. Checks the system property, then the environment
   /// variable, then the class path, then `PATH`. The property and the variable may name either the
   /// executable or the directory it was unpacked to.

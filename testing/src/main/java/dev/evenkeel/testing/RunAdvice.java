@@ -62,8 +62,8 @@ final class RunAdvice implements AutoCloseable, ExtensionContext.Store.Closeable
   }
 
   private void advise(Path file) throws IOException {
-    Path program = Program.find(System.getProperty(Program.PROPERTY), System.getenv());
-    List<String> command = new ArrayList<>(List.of(program.toString(), "advice", file.toString()));
+    List<String> command = new ArrayList<>(Program.find());
+    command.addAll(List.of("advice", file.toString()));
     if (!accepted.isBlank()) {
       command.add("--accept=" + accepted.strip().replaceAll("[,\\s]+", ","));
     }

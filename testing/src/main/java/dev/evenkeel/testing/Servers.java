@@ -77,11 +77,6 @@ final class Servers {
   }
 
   private Server start() throws IOException, InterruptedException {
-    return Server.start(
-        Program.find(
-            System.getProperty(Program.PROPERTY),
-            System.getenv(),
-            Servers.class.getResource("/" + BundledProgram.SCRIPT)),
-        options);
+    return Server.start(Program.find(), options);
   }
 }
