@@ -50,6 +50,9 @@ final class IndexFollower {
   private static final Duration MEMORY_RETRY_DELAY = Duration.ofMillis(20);
   private static final Duration RESUME_POLL_INTERVAL = Duration.ofSeconds(1);
 
+  /// A read that had to wait is usually followed by others, so batches do not linger for this long.
+  private static final Duration HURRY = Duration.ofSeconds(1);
+
   /// The state after a step.
   ///
   /// @param floor a position up to which nothing remains to be sent, or null if unknown
@@ -83,6 +86,9 @@ final class IndexFollower {
   /// Why the last step failed, or null if it succeeded.
   private volatile @Nullable IOException failure;
 
+  /// When batches may linger again, on the monotonic clock.
+  private volatile long hurriedUntil;
+
   // The fields below are accessed only by steps.
 
   private @Nullable Session session;
@@ -93,6 +99,9 @@ final class IndexFollower {
 
   /// When the next backfill page may be read, on the monotonic clock.
   private long nextPageAt;
+
+  /// When the next batch has lingered long enough, on the monotonic clock.
+  private long nextRoundAt;
 
   /// When the latest timer fires, on the monotonic clock, or null if it has fired.
   private @Nullable Long timerAt;
@@ -106,6 +115,8 @@ final class IndexFollower {
     this.partitioning = index.partitioning();
     this.startedMillis = environment.clock().wallMillis();
     this.nextPageAt = now();
+ this.nextRoundAt = nextPageAt;
+ this.hurriedUntil = nextPageAt;
   }
 
   long startedMillis() {
@@ -184,6 +195,17 @@ final class IndexFollower {
     return isAtEnd() ? Long.MAX_VALUE : slot;
   }
 
+  /// Sends the changes that are lingering. Thread-safe.
+  void hurry() {
+    hurriedUntil = now() + HURRY.toNanos();
+    post(() -> {});
+  }
+
+  private boolean isLingering() {
+    long now = now();
+    return now - nextRoundAt < 0 && now - hurriedUntil >= 0;
+  }
+
   /// Whether a step should start. A step that is running checks this again when it ends.
   boolean hasWork() {
     return !isStepping && (!events.isEmpty() || base.state().appliedSlot() > idleUpTo);
@@ -240,7 +262,7 @@ final class IndexFollower {
     if (propagator.backfillPace().isPaused() && base.state().items().count() > 0) {
       nextPageAt = now() + RESUME_POLL_INTERVAL.toNanos();
     }
-    List<Target> due = targets.due(applied, now() - nextPageAt >= 0);
+    List<Target> due = isLingering() ? List.of() : targets.due(applied, now() - nextPageAt >= 0);
     if (due.isEmpty()) {
       missingBytes = 0;
     } else {
@@ -279,6 +301,9 @@ final class IndexFollower {
       missingBytes = 0;
       if (!round.records().isEmpty()) {
         current.checkpoint.onRead(round.records().getLast().position());
+        if (round.isCurrent() && round.page() == null) {
+          nextRoundAt = now() + options.linger().toNanos();
+        }
       }
       List<Targets.Delivery> deliveries = current.targets.plan(due, round, applied);
       users.addAndGet(deliveries.size());
@@ -426,6 +451,11 @@ final class IndexFollower {
     if (missingBytes > 0) {
       idleUpTo = Long.MAX_VALUE;
       wakeAt(now() + MEMORY_RETRY_DELAY.toNanos());
+      return;
+    }
+    if (isLingering()) {
+      idleUpTo = Long.MAX_VALUE;
+      wakeAt(nextRoundAt);
       return;
     }
     if (!targets.due(applied, false).isEmpty()) {

@@ -10,10 +10,13 @@ import java.time.Duration;
 /// @param backfillItemsMax maximum number of items per backfill page
 /// @param backlogMax approximate index lag, in changes, above which the table rejects writes
 /// @param retryAfter delay before a failed batch is retried
+/// @param linger how long changes are collected after a batch, unless a read is waiting for them
 public record IndexOptions(
-    int recordsMax, long bytesMax, int backfillItemsMax, long backlogMax, Duration retryAfter) {
+    int recordsMax, long bytesMax, int backfillItemsMax, long backlogMax, Duration retryAfter, Duration linger) {
   public static final IndexOptions DEFAULT =
-      new IndexOptions(2_000, 512L << 10, 250, 100_000, Duration.ofMillis(50));
+      new IndexOptions(2_000, 512L << 10, 250, 100_000, Duration.ofMillis(50), Duration.ZERO);
+
+  private static final Duration LINGER = Duration.ofMillis(20);
 
   /// A batch must fit in one log record, so `bytesMax` is limited to a small fraction of it. A
   /// batch holds both records and a page, and each entry's stored key repeats its key attributes at
@@ -26,7 +29,11 @@ public record IndexOptions(
         recordsMax,
         Math.min(bytesMax, logRecordBytesMax / LOG_RECORD_DIVISOR),
         backfillItemsMax,
-        backlogMax,
-        retryAfter);
+        backlogMax, retryAfter, linger); }
+
+  /// Each batch costs a replicated write for each index. If reads wait for the index, no client
+  /// sees its lag, so the returned copy combines more changes into a batch.
+  public IndexOptions withReadsWaiting(Duration indexWait) {
+    return new IndexOptions(recordsMax, bytesMax, backfillItemsMax, backlogMax, retryAfter, indexWait.isZero() ? Duration.ZERO : LINGER);
   }
 }

@@ -70,7 +70,8 @@ public final class IndexReadBarrier {
         });
     // Poll explicitly: entries that change no item trigger no notification, and the index may have
     // advanced before this read was queued.
-    wakePropagator(pair.base());
+    propagator.hurry(pair);
+ wakePropagator(pair.base());
     onProgress(pair, propagator.caughtUpSlot(pair));
     return caughtUp;
   }

@@ -240,6 +240,14 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
     return follower == null ? -1 : follower.caughtUpSlot();
   }
 
+  /// Reports that a read is waiting for the pair's changes.
+  void hurry(Pair pair) {
+    IndexFollower follower = follower(pair);
+    if (follower != null) {
+      follower.hurry();
+    }
+  }
+
   private @Nullable IndexFollower follower(Pair pair) {
     Source source = sources.get(pair.base);
     for (IndexFollower follower : source == null ? List.<IndexFollower>of() : source.followers) {
