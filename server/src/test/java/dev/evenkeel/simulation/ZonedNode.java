@@ -39,7 +39,6 @@ import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -320,7 +319,7 @@ public final class ZonedNode {
             region.telemetry(),
             region.log(),
             region.storage(),
-            Duration.ZERO,
+            region.indexWait(),
             region.partitions(),
             region.partitionBytesMax())
         .withSettings(settings)

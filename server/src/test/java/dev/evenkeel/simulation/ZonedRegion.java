@@ -178,6 +178,7 @@ public final class ZonedRegion implements FaultTarget {
   private StorageOptions storage = STORAGE;
   private int partitions = 1;
   private ScrubOptions scrub = SCRUB;
+  private Duration indexWait = Duration.ZERO;
 
   /// Even the few items of most tests are cached.
   private VectorMemory.Limits vectorLimits = new VectorMemory.Limits(1L << 30, 2);
@@ -506,6 +507,15 @@ public final class ZonedRegion implements FaultTarget {
   /// Takes effect when a node next starts.
   public void scrubOptions(ScrubOptions options) {
     scrub = options;
+  }
+
+  Duration indexWait() {
+    return indexWait;
+  }
+
+  /// Takes effect when a node next starts.
+  public void indexWait(Duration wait) {
+    indexWait = wait;
   }
 
   VectorMemory.Limits vectorLimits() {

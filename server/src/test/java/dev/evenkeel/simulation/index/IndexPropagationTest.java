@@ -14,6 +14,7 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.IndexesMatch;
 import dev.evenkeel.simulation.workload.IndexedItems;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -50,6 +51,21 @@ class IndexPropagationTest {
     assertThat(indexSlots()).hasSize(8);
     assertThat(before).as("entries of a new index, one barrier each").isEqualTo(8);
     assertThat(indexSlots().sum() - restarted).as("entries for one write").isEqualTo(1);
+  }
+
+  @Test
+  void changesAreCombinedIfReadsWaitForTheIndex() {
+    region.scrubOptions(ZonedRegion.DAILY_SCRUB);
+    region.indexWait(Duration.ofMillis(100));
+    start(1);
+    long before = indexSlots().sum();
+    long from = simulator.nowNanos();
+
+    putAll("a", 0);
+    long batchesMax = (simulator.nowNanos() - from) / Duration.ofMillis(20).toNanos() + 2;
+    awaitMatch();
+
+    assertThat(indexSlots().sum() - before).isLessThanOrEqualTo(batchesMax).isLessThan(ITEMS / 2);
   }
 
   @Test
