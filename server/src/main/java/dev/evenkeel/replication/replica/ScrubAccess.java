@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ public final class ScrubAccess {
   private long checkedSlot;
 
   private volatile boolean isClosed;
+
+  /// The number of running checks that have found this replica wrong, and are about to discard it.
+  private final AtomicInteger condemnations = new AtomicInteger();
 
   /// A replica's data and schema at the slot of a digest entry.
   ///
@@ -156,6 +160,18 @@ public final class ScrubAccess {
           checkedSlot = Math.max(checkedSlot, slot);
           return replica.state().isServing();
         });
+  }
+
+  /// A replica is rebuilt from its leader first, so a wrong leader would pass its fault on to the
+  /// followers that are discarded before it. No member can copy this replica until the caller runs
+  /// the result.
+  public Runnable withholdCopies() {
+    condemnations.incrementAndGet();
+    return condemnations::decrementAndGet;
+  }
+
+  boolean withholdsCopies() {
+    return condemnations.get() > 0;
   }
 
   /// Stops serving from the replica's data, and fetches a snapshot from the other members. The

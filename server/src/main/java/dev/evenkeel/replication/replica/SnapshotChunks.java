@@ -69,7 +69,7 @@ public final class SnapshotChunks {
           ? readSplitParent(store, replica, from, bytesMax)
           : problem(GROUP_SPLIT);
     }
-    if (!state.isServing() || wantsSplitParent) {
+    if (!state.isServing() || wantsSplitParent || replica.scrub().withholdsCopies()) {
       return problem("this replica is being rebuilt itself");
     }
     ByteArrayOutputStream pairs = new ByteArrayOutputStream();

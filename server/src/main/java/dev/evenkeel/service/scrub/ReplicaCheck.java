@@ -265,14 +265,26 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
               + " may have its items",
           difference.keys);
     }
-    Report report = Report.EQUAL;
-    for (long node : wrong) {
-      report =
-          client.onMember(node, job.partition().group(), discard, Report.class, job::isAbandoned);
-    }
+    Report report = discard(job, wrong, discard);
     // A backup may have begun in between.
     suspects.mark(context.backups());
     return report;
+  }
+
+  private Report discard(ScrubJob job, List<Long> wrong, ScrubMessage.Discard request)
+      throws IOException {
+    Runnable offerCopies =
+        wrong.contains(job.node().self()) ? job.replica().scrub().withholdCopies() : () -> {};
+    try {
+      Report report = Report.EQUAL;
+      for (long node : wrong) {
+        report =
+            client.onMember(node, job.partition().group(), request, Report.class, job::isAbandoned);
+      }
+      return report;
+    } finally {
+      offerCopies.run();
+    }
   }
 
   private static Set<Integer> numbersExcept(Round round, List<Long> wrong) {

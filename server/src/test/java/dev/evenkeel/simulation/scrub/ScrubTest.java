@@ -9,11 +9,14 @@ import static dev.evenkeel.simulation.scrub.ScrubbedRegion.request;
 import static dev.evenkeel.simulation.scrub.ScrubbedRegion.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.replication.replica.SnapshotChunks;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.DiskFaults;
 import dev.evenkeel.simulation.Silence;
@@ -23,6 +26,7 @@ import dev.evenkeel.simulation.control.MonitoringKey;
 import dev.evenkeel.simulation.fault.DamagedStores;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -185,6 +189,34 @@ class ScrubTest {
     assertThat(status).contains("have changed", "(node 1 = node 2 = node 3, archive)");
     assertThat(findings(region.repair(table, "archive"))).containsExactly("replica resolved 0");
     assertThat(get(nodes.get(0), item)).isEqualTo(right);
+    region.assertAllEqual();
+  }
+
+  @Test
+  void wrongLeaderGivesNoCopyToTheFollowerThatIsRebuiltBeforeIt() throws IOException {
+    ZonedNode leader = region.leader(table);
+    List<ZonedNode> followers = region.followers(table);
+    byte[] right = get(leader, item);
+    set(leader, item, null);
+    set(followers.getFirst(), item, null);
+    region.scrub();
+    List<String> refusals = new ArrayList<>();
+    calls.region.whenReceived(message -> {
+      if (message instanceof ScrubMessage.Report report
+          && report.outcome() == ScrubMessage.Outcome.REBUILDING
+          && refusals.isEmpty()) {
+        StorageReplica wrong = leader.storage().replica(table);
+        refusals.add(
+            assertDoesNotThrow(() -> SnapshotChunks.read(wrong.store(), wrong, new byte[0], 1))
+                .problem());
+      }
+      return message;
+    });
+
+    region.repair(table, String.valueOf(followers.getLast().number()));
+
+    assertThat(refusals).containsExactly("this replica is being rebuilt itself");
+    assertThat(get(followers.getFirst(), item)).isEqualTo(right);
     region.assertAllEqual();
   }
 
