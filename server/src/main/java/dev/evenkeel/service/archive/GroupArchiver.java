@@ -84,7 +84,7 @@ final class GroupArchiver {
 
   /// Whether the leader should call [#snapshot]. Does not block.
   boolean needsSnapshot() {
-    return !hasEnd && (snapshotReason != SnapshotReason.NONE || repair != null);
+    return isSoleArchiver && !hasEnd && (snapshotReason != SnapshotReason.NONE || repair != null);
   }
 
   /// Whether the leader owes no snapshot for an operator's request. Does not block.
@@ -127,6 +127,9 @@ final class GroupArchiver {
     lock.lock();
     try {
       if (!isSoleArchiver) {
+        // Another leader may have taken the snapshot that was due, and this one would then record a
+        // gap that does not exist.
+        snapshotReason = SnapshotReason.NONE;
         resume(leader, requirement);
         knownRequest = snapshotsRequested();
         isSoleArchiver = true;

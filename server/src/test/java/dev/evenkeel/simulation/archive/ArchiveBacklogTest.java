@@ -11,6 +11,7 @@ import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.ExportedTables;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,6 +112,42 @@ class ArchiveBacklogTest {
           Objects.requireNonNull(node.storage()).replicas().stream()
               .noneMatch(each -> each.progress().archived().isBehind()));
     }
+  }
+
+  @Test
+  void returningLeaderRecordsNoGapForASnapshotThatAnotherHasTaken() {
+    Calls region = begin(false);
+    for (int key = 0; key < WRITES; key++) {
+      put(region, key);
+    }
+    archive.rejected = "snapshots/";
+    archive.isUnreachable = false;
+    region.sleep(30 * Calls.SECOND);
+    long group =
+        Long.parseLong(
+            region
+                .ok("ListPartitions", "{'TableName':'tab'}")
+                .body()
+                .replaceAll("(?s).*?\"partition\":\"?(\\d+).*", "$1"));
+    ZonedNode first = region.region.leader(group);
+    lead(
+        region,
+        group,
+        region.region.nodes().stream().filter(node -> node != first).findFirst().orElseThrow());
+    archive.rejected = null;
+    region.sleep(40 * Calls.SECOND);
+    List<String> gaps = archive.names("gaps/");
+
+    lead(region, group, first);
+    put(region, 1);
+    region.sleep(40 * Calls.SECOND);
+
+    assertThat(archive.names("gaps/")).isNotEmpty().isEqualTo(gaps);
+  }
+
+  private static void lead(Calls region, long group, ZonedNode node) {
+    region.region.leader(group).storage().replica(group).transfer(node.storage().self());
+    region.await(() -> region.region.leader(group) == node);
   }
 
   @Test
