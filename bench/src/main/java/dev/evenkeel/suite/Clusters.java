@@ -49,11 +49,10 @@ final class Clusters {
   private static Figure compare(Plan plan, Load ours, Etcd etcd, int connections)
       throws IOException, BenchFailure {
     Workload workload = ours.options().workload();
-    Rounds rounds =
-        Rounds.of(
-            plan.withWarmup(plan.round()),
-            etcd.load(plan, workload == Workload.WRITE_ONLY, connections),
-            ours.withConnections(connections));
+    MachineCounts theirCounts =
+        new MachineCounts(etcd.load(plan, workload == Workload.WRITE_ONLY, connections));
+    MachineCounts ourCounts = new MachineCounts(ours.withConnections(connections));
+    Rounds rounds = Rounds.of(plan.withWarmup(plan.round()), theirCounts, ourCounts);
     boolean hasTarget = workload == Workload.WRITE_ONLY && connections > 1 && !etcd.hasTls();
     return new Figure(
         Text.of(
@@ -66,7 +65,9 @@ final class Clusters {
             "; ",
             rounds.throughputSpread(),
             rounds.throughputDetail("etcd", "Evenkeel"),
-            "CPU " + rounds.cpuDetail("etcd", "Evenkeel")));
+            "CPU " + rounds.cpuDetail("etcd", "Evenkeel"),
+            theirCounts.detail("etcd"),
+            ourCounts.detail("Evenkeel")));
   }
 
   /// Compares the CPU time that a secure cluster spends on writes and reads with another commit's.
