@@ -202,7 +202,9 @@ final class Wiring {
         base.nodes,
         base.router,
         base.catalogue,
-        IndexOptions.DEFAULT.within(base.options.log().batchBytesMax()).withReadsWaiting(base.options.indexWait()),
+        IndexOptions.DEFAULT
+            .within(base.options.log().batchBytesMax())
+            .withReadsWaiting(base.options.indexWait()),
         base.testing.indexDelays(),
         base.options.telemetry());
   }

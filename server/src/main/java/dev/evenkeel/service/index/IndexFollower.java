@@ -115,8 +115,8 @@ final class IndexFollower {
     this.partitioning = index.partitioning();
     this.startedMillis = environment.clock().wallMillis();
     this.nextPageAt = now();
- this.nextRoundAt = nextPageAt;
- this.hurriedUntil = nextPageAt;
+    this.nextRoundAt = nextPageAt;
+    this.hurriedUntil = nextPageAt;
   }
 
   long startedMillis() {

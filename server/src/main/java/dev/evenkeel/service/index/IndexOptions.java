@@ -12,7 +12,12 @@ import java.time.Duration;
 /// @param retryAfter delay before a failed batch is retried
 /// @param linger how long changes are collected after a batch, unless a read is waiting for them
 public record IndexOptions(
-    int recordsMax, long bytesMax, int backfillItemsMax, long backlogMax, Duration retryAfter, Duration linger) {
+    int recordsMax,
+    long bytesMax,
+    int backfillItemsMax,
+    long backlogMax,
+    Duration retryAfter,
+    Duration linger) {
   public static final IndexOptions DEFAULT =
       new IndexOptions(2_000, 512L << 10, 250, 100_000, Duration.ofMillis(50), Duration.ZERO);
 
@@ -29,11 +34,20 @@ public record IndexOptions(
         recordsMax,
         Math.min(bytesMax, logRecordBytesMax / LOG_RECORD_DIVISOR),
         backfillItemsMax,
-        backlogMax, retryAfter, linger); }
+        backlogMax,
+        retryAfter,
+        linger);
+  }
 
   /// Each batch costs a replicated write for each index. If reads wait for the index, no client
   /// sees its lag, so the returned copy combines more changes into a batch.
   public IndexOptions withReadsWaiting(Duration indexWait) {
-    return new IndexOptions(recordsMax, bytesMax, backfillItemsMax, backlogMax, retryAfter, indexWait.isZero() ? Duration.ZERO : LINGER);
+    return new IndexOptions(
+        recordsMax,
+        bytesMax,
+        backfillItemsMax,
+        backlogMax,
+        retryAfter,
+        indexWait.isZero() ? Duration.ZERO : LINGER);
   }
 }

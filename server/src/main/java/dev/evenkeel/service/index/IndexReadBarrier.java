@@ -71,7 +71,7 @@ public final class IndexReadBarrier {
     // Poll explicitly: entries that change no item trigger no notification, and the index may have
     // advanced before this read was queued.
     propagator.hurry(pair);
- wakePropagator(pair.base());
+    wakePropagator(pair.base());
     onProgress(pair, propagator.caughtUpSlot(pair));
     return caughtUp;
   }
