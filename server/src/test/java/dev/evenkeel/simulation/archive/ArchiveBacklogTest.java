@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
@@ -129,7 +130,7 @@ class ArchiveBacklogTest {
                 .ok("ListPartitions", "{'TableName':'tab'}")
                 .body()
                 .replaceAll("(?s).*?\"partition\":\"?(\\d+).*", "$1"));
-    ZonedNode first = region.region.leader(group);
+    ZonedNode first = Objects.requireNonNull(region.region.leader(group));
     lead(
         region,
         group,
@@ -146,7 +147,10 @@ class ArchiveBacklogTest {
   }
 
   private static void lead(Calls region, long group, ZonedNode node) {
-    region.region.leader(group).storage().replica(group).transfer(node.storage().self());
+    StorageNode leader =
+        Objects.requireNonNull(Objects.requireNonNull(region.region.leader(group)).storage());
+    Objects.requireNonNull(leader.replica(group))
+        .transfer(Objects.requireNonNull(node.storage()).self());
     region.await(() -> region.region.leader(group) == node);
   }
 

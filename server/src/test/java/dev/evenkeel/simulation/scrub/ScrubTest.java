@@ -205,7 +205,8 @@ class ScrubTest {
       if (message instanceof ScrubMessage.Report report
           && report.outcome() == ScrubMessage.Outcome.REBUILDING
           && refusals.isEmpty()) {
-        StorageReplica wrong = leader.storage().replica(table);
+        StorageReplica wrong =
+            Objects.requireNonNull(Objects.requireNonNull(leader.storage()).replica(table));
         refusals.add(
             assertDoesNotThrow(() -> SnapshotChunks.read(wrong.store(), wrong, new byte[0], 1))
                 .problem());
