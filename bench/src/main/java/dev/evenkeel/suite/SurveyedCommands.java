@@ -174,7 +174,7 @@ final class SurveyedCommands {
           Stream.concat(
               isCsv ? Stream.of("id,total,paid,note") : Stream.empty(),
               IntStream.range(0, count).mapToObj(i -> row(line, i)));
-      Files.write(file, lines.<CharSequence>map(each -> each)::iterator);
+      Files.write(file, lines.toList());
     }
     return file;
   }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The server in the jar of `evenkeel-program`, which Maven and Gradle bring with this module.
@@ -60,7 +61,7 @@ final class BundledProgram {
   private static void extract(Path jar, Path program) throws IOException {
     Path stage = Files.createTempDirectory(Files.createDirectories(program.getParent()), "new.");
     try (FileSystem contents = FileSystems.newFileSystem(jar)) {
-      Path root = contents.getPath(SCRIPT).getParent();
+      Path root = Objects.requireNonNull(contents.getPath(SCRIPT).getParent());
       try (Stream<Path> files = Files.walk(root)) {
         for (Path file : files.skip(1).toList()) {
           Files.copy(file, stage.resolve(root.relativize(file).toString()));
