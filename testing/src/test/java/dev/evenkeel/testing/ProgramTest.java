@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,14 +45,20 @@ class ProgramTest {
   void bundledServerIsExtractedOnceAndWinsOnlyOverPath() throws Exception {
     Path jar = directory.resolve("a program.jar");
     try (FileSystem contents = FileSystems.newFileSystem(jar, Map.of("create", true))) {
-      Path root = Files.createDirectories(contents.getPath("dev/evenkeel/program/lib")).getParent();
+      Path root =
+          Objects.requireNonNull(
+              Files.createDirectories(contents.getPath("dev/evenkeel/program/lib")).getParent());
       Files.writeString(root.resolve("run"), "script");
       Files.writeString(root.resolve("lib/a.jar"), "library");
     }
     URL bundled = URI.create("jar:" + jar.toUri() + "!/" + BundledProgram.SCRIPT).toURL();
     Path other = program("a");
     Map<String, String> variables =
-        Map.of("PATH", other.getParent().toString(), "XDG_CACHE_HOME", directory.toString());
+        Map.of(
+            "PATH",
+            Objects.requireNonNull(other.getParent()).toString(),
+            "XDG_CACHE_HOME",
+            directory.toString());
 
     List<String> command = Program.find(null, variables, bundled);
 
