@@ -29,10 +29,8 @@ public final class ClockOffsets implements Clock {
   /// Peers that have not reported for this long are ignored.
   private static final Duration READING_AGE_MAX = Duration.ofMinutes(1);
 
-  /// While this many peers report, those that have been silent for [#SILENCE_MAX] are ignored. The
-  /// last readings of stopped nodes could otherwise outvote a correction of all running clocks.
-  private static final int REPORTING_MIN = 2;
-
+  /// The last readings of stopped nodes could outvote a correction of all running clocks. Peers
+  /// that have been silent for this long therefore count only if the others cannot decide.
   private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
 
   private final Clock clock;
@@ -127,7 +125,10 @@ public final class ClockOffsets implements Clock {
   /// Returns how many microseconds the local clock is ahead of each clock, in ascending order.
   private List<Long> aheadOfAll() {
     List<Long> running = aheadOfAll(SILENCE_MAX);
-    return running.size() > REPORTING_MIN ? running : aheadOfAll(READING_AGE_MAX);
+    boolean isDecisive =
+        running.size() > 2
+            || (running.size() == 2 && running.getLast() - running.getFirst() <= OFFSET_MICROS_MAX);
+    return isDecisive ? running : aheadOfAll(READING_AGE_MAX);
   }
 
   private List<Long> aheadOfAll(Duration ageMax) {

@@ -52,6 +52,24 @@ class ClockOffsetsTest {
   }
 
   @Test
+  void twoStoppedNodesDoNotOutvoteTheOtherTwo() {
+    receive(3, Duration.ZERO);
+    receive(4, Duration.ZERO);
+    advance(Duration.ofSeconds(3));
+    micros += DAY.toNanos() / 1_000;
+    receive(2, Duration.ofMillis(20));
+    assertThat(clocks.wallMicros()).isEqualTo(micros);
+  }
+
+  @Test
+  void stoppedNodeDecidesBetweenTwoRunningOnes() {
+    receive(3, Duration.ZERO);
+    advance(Duration.ofSeconds(3));
+    receive(2, DAY.negated());
+    assertThat(clocks.wallMicros()).isEqualTo(micros);
+  }
+
+  @Test
   void singleNodeTrustsItsClock() {
     assertThat(clocks.ahead()).isZero();
   }
