@@ -44,6 +44,9 @@ final class ClockSteps {
 
   private @Nullable Reading last;
 
+  /// The first reading since the process was idle. It knows nothing of earlier steps.
+  private long watchedSince;
+
   /// The first reading of a deviation that is not confirmed yet, or null.
   private volatile @Nullable Reading suspect;
 
@@ -100,6 +103,9 @@ final class ClockSteps {
       Reading now = read();
       Reading first = Objects.requireNonNullElse(suspect, now);
       Reading previous = last != null ? last : new Reading(now.at(first), first.nanos);
+      if (last == null) {
+        watchedSince = previous.micros;
+      }
       boolean deviates =
           isStep(previous, now)
               || (usedMicros - now.micros > RecoveryWindow.CLOCK_STEP_MAX
@@ -146,7 +152,10 @@ final class ClockSteps {
     if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
       // If the clock has returned to a time that it had skipped, it has been wrong since that step.
       long start = startOfSkip(now.micros, from);
-      add(start, to, start < from || isStep(previous, now));
+      // The same holds if it has returned to a time before the first reading, but then only the
+      // logs
+      // show the step.
+      add(start, to, start < from || (isStep(previous, now) && watchedSince <= from));
     } else if (isStep(previous, now)) {
       onSkipped(previous.micros, now.micros);
     }
