@@ -85,6 +85,9 @@ public final class ArchiveWiring {
   /// By default, an archive in the data directory may use the disk's size divided by this number.
   private static final int DISK_DIVISOR = 5;
 
+  /// How long another process may take to be notified of a change of the catalogue, and to read it.
+  private static final Duration NETWORK_LAG = Duration.ofMillis(180);
+
   private static final List<String> DIRECTORIES =
       List.of("archives", "backups", "encryption", "imports", "keys", "recoveries", "regions");
 
@@ -380,7 +383,8 @@ public final class ArchiveWiring {
 
   /// Only the three nodes with a replica of the catalogue are notified of its changes.
   private Duration catalogueLag() {
-    return region.zones().zones().size() > 3 ? CatalogueWatch.POLL_INTERVAL : Duration.ZERO;
+    return (region.zones().mayGrow() ? NETWORK_LAG : Duration.ZERO)
+        .plus(region.zones().zones().size() > 3 ? CatalogueWatch.POLL_INTERVAL : Duration.ZERO);
   }
 
   Bucket.Resolver buckets() {
