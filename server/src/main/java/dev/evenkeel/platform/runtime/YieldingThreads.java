@@ -28,7 +28,8 @@ public final class YieldingThreads {
 
   static final Duration SLICE = Duration.ofMillis(10);
   private static final Pattern NAMES =
-      Pattern.compile("C[12] Compiler|rocksdb:|long-step|log-segments|preload-files|scrub-reads");
+      Pattern.compile(
+          "C[12] Compiler|rocksdb:|long-step|log-segments|preload-files|scrub-reads|read-");
   private static final Path THREADS = Path.of("/proc/self/task");
 
   /// The number of `sched_setattr`, or 0 if it is unknown. `sched_getattr` has the next number.

@@ -19,6 +19,7 @@ class YieldingThreadsTest {
         "the kernel does not report time slices");
 
     assertThat(stateAfterAPoll("long-step-1")).containsPattern(LONG_SLICE);
+    assertThat(stateAfterAPoll("read-1")).containsPattern(LONG_SLICE);
     assertThat(stateAfterAPoll("http-1")).doesNotContainPattern(LONG_SLICE);
   }
 
