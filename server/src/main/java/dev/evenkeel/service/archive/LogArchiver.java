@@ -235,7 +235,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     }
   }
 
-  private void archiveNow() {
+  void archiveNow() {
     isUrgent.set(true);
     if (groups < FEW_GROUPS) {
       logs.wake();

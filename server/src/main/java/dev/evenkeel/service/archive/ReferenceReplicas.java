@@ -2,7 +2,6 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.ArchiveMessage;
-import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.data.model.BackupPositions;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReferenceReplicas {
   private final ArchiveContext context;
   private final ArchiveFaults faults;
-  private final MessageHandler<ArchiveMessage> archiver;
+  private final LogArchiver archiver;
 
   /// A process rebuilds one partition at a time, because each needs disk space and memory.
   private final ReentrantLock rebuilding = new ReentrantLock(true);
@@ -36,7 +35,7 @@ public final class ReferenceReplicas {
     T visit(ItemStore store, ReplicaState state) throws IOException;
   }
 
-  public ReferenceReplicas(ArchiveContext context, MessageHandler<ArchiveMessage> archiver) {
+  public ReferenceReplicas(ArchiveContext context, LogArchiver archiver) {
     this.context = context;
     this.faults = new ArchiveFaults(context);
     this.archiver = archiver;
@@ -54,6 +53,11 @@ public final class ReferenceReplicas {
   /// Returns the longest time that an applied entry normally takes to be archived. Does not block.
   public Duration delay() {
     return context.options().timing().takeoverDelay();
+  }
+
+  /// Has the applied entries archived without waiting for the interval. Does not block.
+  public void hurry() {
+    archiver.archiveNow();
   }
 
   /// Returns the interval between comparisons, or zero if they are disabled. Does not block.

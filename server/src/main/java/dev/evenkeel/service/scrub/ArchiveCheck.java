@@ -110,6 +110,9 @@ record ArchiveCheck(ScrubContext context, ReferenceReplicas references, ScrubJob
   private <T> T rebuild(ReplicaState live, ReferenceReplicas.Visitor<T> visitor)
       throws IOException {
     ArchivedLog log = job.replica().progress().archived();
+    if (log.released() < live.appliedSlot()) {
+      references.hurry();
+    }
     job.awaitTrue(
         () -> log.released() >= live.appliedSlot(),
         references.delay(),
