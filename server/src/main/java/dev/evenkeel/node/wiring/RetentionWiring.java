@@ -66,9 +66,7 @@ final class RetentionWiring {
                 isForDevelopment,
                 testing.isForTests())
             .task());
-    runner.start(
-        new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler, testing.isForTests())
-            .task());
+    runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
   }
 
   /// Returns the conditions that must all hold before a split parent is dropped.

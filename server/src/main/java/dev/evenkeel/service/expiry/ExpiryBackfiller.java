@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// Backfills expiry entries in locally led partitions for items that predate the table's TTL
 /// attribute. Marks TTL as ENABLED when all partitions are done.
 public final class ExpiryBackfiller {
-  private static final String NAME = "expiry-backfiller";
 
   /// The most items scanned per step.
   private static final int ITEMS_PER_STEP = 500;
@@ -47,26 +46,20 @@ public final class ExpiryBackfiller {
   /// Split children whose backfill is known to be complete. Accessed only by the background task.
   private final Set<Long> backfilled = new HashSet<>();
 
-  /// @param isForTests a test server enables TTL again at each reset, and must not wait for a poll
   public ExpiryBackfiller(
       Environment environment,
       LocalNodes nodes,
       RequestRouter router,
       Catalogue catalogue,
-      BackgroundScheduler scheduler,
-      boolean isForTests) {
+      BackgroundScheduler scheduler) {
     this.environment = environment;
     this.nodes = nodes;
     this.router = router;
     this.catalogue = catalogue;
     this.pace = scheduler.pace(Work.TTL_BACKFILL);
     this.expiring = catalogue.select(ExpiryBackfiller::mayNeedBackfill);
-    if (isForTests) {
-      this.task = BackgroundTask.onDemand(NAME, this::runAndPoll);
-      expiring.onChange(task::wake);
-    } else {
-      this.task = BackgroundTask.every(NAME, POLL_INTERVAL, this::runOnce);
-    }
+    this.task = BackgroundTask.onDemand("expiry-backfiller", this::runOnce);
+    expiring.onChange(task::wake);
   }
 
   public BackgroundTask task() {
@@ -80,12 +73,8 @@ public final class ExpiryBackfiller {
             || !table.schema().partitioning().splits().isEmpty());
   }
 
-  private void runAndPoll() throws InterruptedException {
-    task.wakeAfter(POLL_INTERVAL);
-    runOnce();
-  }
-
   private void runOnce() throws InterruptedException {
+    task.wakeAfter(POLL_INTERVAL);
     backfilled.removeIf(group -> !nodes.hosts(group));
     for (Table table : expiring.tables()) {
       Expiry expiry = table.derivedState().expiry();
