@@ -3,20 +3,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterEach, test } from 'node:test';
-import { call, createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, until } from './harness.js';
+import { createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, shortcuts, until } from './harness.js';
 
 const page = skip || (await newPage());
 const { button } = page;
 const endpoint = `http://127.0.0.1:${await freePort()}`;
 
-/** @param {string} operation @param {object} [body] */
-const api = (operation, body = {}) => call(endpoint, operation, body);
-
-/** @param {string} Kind @param {object} [more] */
-const fault = (Kind, more) => api('EvenkeelAdmin_1.AddFault', { Kind, ...more });
-
-/** @param {string} path */
-const visit = (path) => page.visit(`${endpoint}/console/#/${path}`);
+const { api, fault, visit } = shortcuts(endpoint, page);
 
 /** @param {string} TableName */
 const describe = async (TableName) => (await api('DescribeTable', { TableName })).Table;

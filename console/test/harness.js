@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after } from 'node:test';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
-import { COMMAND, browserPath, cleanUp } from './servers.js';
+import { COMMAND, browserPath, call, cleanUp } from './servers.js';
 
 export { call, createTable, evenkeel, freePort, kill, until } from './servers.js';
 
@@ -50,6 +50,19 @@ export async function newPage(options = {}) {
   page.follow = (link) => link.click().then(shown);
   page.visit = (url) => page.goto(url).then(shown);
   return page;
+}
+
+/**
+ * Returns the functions that call a test server, inject a fault there, and open a page of its console.
+ * @param {string} endpoint @param {{visit: (url: string) => Promise<unknown>}} page
+ */
+export function shortcuts(endpoint, page) {
+  const api = (operation, body = {}) => call(endpoint, operation, body);
+  return {
+    api,
+    fault: (Kind, more) => api('EvenkeelAdmin_1.AddFault', { Kind, ...more }),
+    visit: (path) => page.visit(`${endpoint}/console/#/${path}`),
+  };
 }
 
 /** Checks the page for accessibility and for overflow at 360 pixels, and saves screenshots if requested. */

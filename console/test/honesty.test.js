@@ -4,15 +4,13 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { afterEach, test } from 'node:test';
-import { call, createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, until } from './harness.js';
+import { createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, shortcuts, until } from './harness.js';
 
 const page = skip || (await newPage());
 const { button } = page;
 const endpoint = `http://127.0.0.1:${await freePort()}`;
 
-const api = (operation, body = {}) => call(endpoint, operation, body);
-const fault = (Kind, more) => api('EvenkeelAdmin_1.AddFault', { Kind, ...more });
-const visit = (path) => page.visit(`${endpoint}/console/#/${path}`);
+const { api, fault, visit } = shortcuts(endpoint, page);
 const put = (TableName, id, n = 0) => api('PutItem', { TableName, Item: { id: { S: id }, n: { N: `${n}` } } });
 const get = async (TableName, id) =>
   (await api('GetItem', { TableName, Key: { id: { S: id } }, ConsistentRead: true })).Item;
