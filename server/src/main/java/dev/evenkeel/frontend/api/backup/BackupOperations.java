@@ -34,8 +34,7 @@ public final class BackupOperations {
   ///   briefly
   /// @param leaderMicros returns a commit time after those of all acknowledged writes, or 0 until
   ///   the cluster version allows a backup at one commit time; blocks
-  /// @param catalogueLag returns how long a storage node may take to see a change of the
-  ///   catalogue
+  /// @param catalogueLag returns how long a storage node may take to see a change of the catalogue
   public record Archive(
       BackupStore backups,
       Supplier<String> timeline,

@@ -41,8 +41,8 @@ final class CreateBackup implements Operation.Blocking {
   /// advance.
   private static final Duration LARGE_TABLE_TIMEOUT = Duration.ofSeconds(20);
 
-  /// How far a backup's cut is in the future, in addition to the catalogue's lag. Every replica must
-  /// receive the cut before it gets there, so each further attempt allows more time.
+  /// How far a backup's cut is in the future, in addition to the catalogue's lag. Every replica
+  /// must receive the cut before it gets there, so each further attempt allows more time.
   private static final List<Duration> LEADS =
       List.of(Duration.ofMillis(20), Duration.ofMillis(600), Duration.ofSeconds(3));
 
