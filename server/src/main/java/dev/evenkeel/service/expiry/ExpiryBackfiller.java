@@ -74,7 +74,9 @@ public final class ExpiryBackfiller {
   }
 
   private void runOnce() throws InterruptedException {
-    task.wakeAfter(POLL_INTERVAL);
+    if (!expiring.isEmpty()) {
+      task.wakeAfter(POLL_INTERVAL);
+    }
     backfilled.removeIf(group -> !nodes.hosts(group));
     for (Table table : expiring.tables()) {
       Expiry expiry = table.derivedState().expiry();
