@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.util.List;
@@ -129,10 +130,15 @@ class RestorationTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void restoreFailsIfALogBatchIsLostOrDamaged(boolean isLost) throws IOException {
+    // A scrub would leave a copy of the journals in memory, which can replace the lost batch.
+    region = Calls.start(3, 3, 1, each -> each.scrubOptions(ZonedRegion.DAILY_SCRUB));
+    region.create("tab");
     region.recovery("tab", true);
     ObjectStore archive = region.region.archive();
     String last = archived(1);
     long time = quietSecond();
+    // Without a later write, a new snapshot could serve that time.
+    put(2, 10);
     if (isLost) {
       archive.delete(List.of(last));
     } else {
