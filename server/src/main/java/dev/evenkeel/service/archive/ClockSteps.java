@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// | Steady | `last` | A reading deviates | Suspect |
 /// | Suspect | `suspect` | The deviation ends within two seconds | The previous state |
 /// | Suspect | `suspect` | It lasts; the step becomes a skipped period or a gap | Stepped |
-/// | Stepped | `beforeStep` | An opposite step; all times in between become a gap | Steady |
-/// | Stepped | `beforeStep` | A day passes | Steady |
+/// | Stepped | `beforeSteps` | An opposite step; all times in between become a gap | Steady |
+/// | Stepped | `beforeSteps` | A day passes | Steady |
 /// | Any | | The process leads no group; it remembers a step | Idle |
 ///
 /// No watermark advances while a deviation is suspect or a gap is unrecorded.
@@ -50,8 +51,8 @@ final class ClockSteps {
   /// The first reading of a deviation that is not confirmed yet, or null.
   private volatile @Nullable Reading suspect;
 
-  /// The reading before the clock left its course, or null if it has not done so recently.
-  private @Nullable Reading beforeStep;
+  /// The reading before each recent step that has not been corrected, oldest first.
+  private final List<Reading> beforeSteps = new ArrayList<>();
 
   private final List<Gap> known = new ArrayList<>();
   private final Set<Gap> skipped = new HashSet<>();
@@ -136,18 +137,23 @@ final class ClockSteps {
     // The step may have happened directly after the previous reading.
     long from = now.at(previous);
     long to = Math.max(usedMicros, previous.at(now));
-    Reading origin = isRecent(beforeStep, now) ? beforeStep : null;
+    beforeSteps.removeIf(each -> now.nanos - each.nanos >= CORRECTION_WINDOW.toNanos());
+    // An earlier step may have been right, so only the one whose course is nearest is corrected.
+    Reading origin =
+        beforeSteps.stream()
+            .min(Comparator.comparingLong(each -> distance(each, now)))
+            .orElse(null);
     if (origin != null && distance(origin, now) < distance(previous, now) / 2) {
       // The step corrects an earlier one, so the clock was wrong in between.
       add(
           Math.min(from, origin.micros),
           Math.max(to, Objects.requireNonNull(suspect).micros),
           true);
-      beforeStep = null;
+      beforeSteps.subList(beforeSteps.indexOf(origin), beforeSteps.size()).clear();
       return;
     }
-    if (origin == null && isStep(previous, now)) {
-      beforeStep = previous;
+    if (isStep(previous, now)) {
+      beforeSteps.add(previous);
     }
     if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
       // If the clock has returned to a time that it had skipped, it has been wrong since that step.
@@ -242,9 +248,5 @@ final class ClockSteps {
     } finally {
       lock.unlock();
     }
-  }
-
-  private static boolean isRecent(@Nullable Reading reading, Reading now) {
-    return reading != null && now.nanos - reading.nanos < CORRECTION_WINDOW.toNanos();
   }
 }

@@ -46,6 +46,18 @@ class ClockStepsTest implements Clock {
   }
 
   @Test
+  void correctionLeavesTheTimesAfterAnEarlierStep() {
+    watch(100, 0);
+    watch(100, 60);
+    watch(10, 3_600);
+    watch(3, 60);
+    while (gap().gap().group() == Gap.SKIPPED) {
+      steps.onRecorded(gap());
+    }
+    assertThat(gap().gap().from()).isEqualTo(START + 260 * SECOND - Coverage.LEDGER_LOOKAHEAD);
+  }
+
+  @Test
   void processThatWasIdleAtTheJumpLeavesTheStartToTheLogs() {
     watch(100, 0);
     steps.onIdle();
