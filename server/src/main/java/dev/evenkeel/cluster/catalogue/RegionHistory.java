@@ -53,8 +53,9 @@ public final class RegionHistory {
 
   /// @param witnesses the IDs of the peers that have stored a run of this epoch. Any other peer may
   ///   still have the runs of an abandoned history. Null in the first epoch, where all peers count.
-  private record State(List<Run> runs, @Nullable List<String> witnesses) {
-    static final State FIRST = new State(List.of(), null);
+  /// @param abandoned the unknown runs that such peers have presented
+  private record State(List<Run> runs, @Nullable List<String> witnesses, List<Long> abandoned) {
+    static final State FIRST = new State(List.of(), null, List.of());
 
     List<Long> ids() {
       return runs.stream().map(Run::id).toList();
@@ -65,22 +66,35 @@ public final class RegionHistory {
     }
 
     State withWitness(String peer) {
-      return witnesses == null ? this : new State(runs, plus(witnesses, peer, RUNS_MAX));
+      return witnesses == null ? this : new State(runs, plus(witnesses, peer, RUNS_MAX), abandoned);
+    }
+
+    State withAbandoned(List<Long> presented) {
+      List<Long> known = ids();
+      List<Long> all = abandoned;
+      for (long id : presented) {
+        all = known.contains(id) ? all : plus(all, id, RUNS_MAX);
+      }
+      return new State(runs, witnesses, all);
     }
 
     ItemFields encode() {
-      // Release 0.6.0 cannot read the item without the empty list.
+
       ItemFields item =
           new ItemFields()
               .putList("runs", runs, Run::encode)
-              .putList("abandoned", List.<Long>of(), AttributeValue.N::of);
+              .putList("abandoned", abandoned, AttributeValue.N::of);
       return witnesses == null ? item : item.putList("witnesses", witnesses, AttributeValue.S::new);
     }
 
     static State decode(ItemFields item) {
-      return new State(
-          item.list("runs", Run::decode),
-          item.has("witnesses") ? item.list("witnesses", ItemFields::asText) : null);
+      List<Run> runs = item.list("runs", Run::decode);
+      return item.has("witnesses")
+          ? new State(
+              runs,
+              item.list("witnesses", ItemFields::asText),
+              item.list("abandoned", ItemFields::asNumber))
+          : new State(runs, null, List.of());
     }
   }
 
@@ -128,7 +142,7 @@ public final class RegionHistory {
 
   /// Makes the peers replace the runs that they have stored, instead of taking them as evidence.
   public void forgetWitnesses() {
-    record.update(it -> new State(it.runs, List.of()));
+    record.update(it -> new State(it.runs, List.of(), it.abandoned));
   }
 
   /// Returns the run of this process, which may not have been recorded yet. Does not block.
@@ -176,16 +190,21 @@ public final class RegionHistory {
   /// missed all the runs that are kept proves nothing, because it may be the copy itself.
   public boolean isContradictedBy(String peer, List<Long> witnessed) {
     State state = latest();
+    if (!state.hasWitness(peer)) {
+      // Another process of the peer may present the same runs after the peer has replaced them.
+      record.update(it -> it.withAbandoned(witnessed));
+      return false;
+    }
     boolean isOutOfReach =
         state.runs.size() >= runsMax && Collections.disjoint(state.ids(), witnessed);
     return !witnessed.isEmpty()
-        && state.hasWitness(peer)
         && !state.ids().contains(witnessed.getLast())
+        && !state.abandoned.contains(witnessed.getLast())
         && !isOutOfReach;
   }
 
   private State latest() {
-    return record.update(it -> new State(plus(it.runs, own, runsMax), it.witnesses));
+    return record.update(it -> new State(plus(it.runs, own, runsMax), it.witnesses, it.abandoned));
   }
 
   private static <T> List<T> plus(List<T> list, T element, int max) {
