@@ -2,7 +2,6 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.engine.paxos.Value;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -33,7 +32,7 @@ record ClockJump(long before, long after, boolean isFromClock) {
     }
     List<StorageReplica> ahead =
         replicas.stream()
-            .filter(each -> each.state().newestCommit() - now > RecoveryWindow.CLOCK_STEP_MAX)
+            .filter(each -> each.state().newestCommit() - now > ClockSteps.UNSEEN_LEAD_MAX)
             .toList();
     List<ClockJump> jumps = reader.each(ahead, replica -> find(reader, replica, gap.from()));
     long first = jumps.stream().mapToLong(ClockJump::after).min().orElse(0);
@@ -52,7 +51,7 @@ record ClockJump(long before, long after, boolean isFromClock) {
         SnapshotChoice.of(reader, replica.group(), micros, Long.MAX_VALUE).latest();
     ArchivedHistory history = reader.history(replica.group());
     long before = base == null ? 0 : base.micros();
-    long future = micros + Coverage.LEDGER_LOOKAHEAD + RecoveryWindow.CLOCK_STEP_MAX;
+    long future = micros + Coverage.LEDGER_LOOKAHEAD + ClockSteps.UNSEEN_LEAD_MAX;
     for (LogBatch batch :
         history.plan(base == null ? 0 : base.slot(), each -> each.micros() > future)) {
       if (batch.micros() <= future) {

@@ -38,6 +38,10 @@ final class ClockSteps {
   /// clock, until more peers have reported.
   private static final Duration CONFIRMATION = Duration.ofSeconds(2);
 
+  /// A process that did not see a step cannot tell its size, because the clock has caught up since.
+  /// For that process, any commit that is further ahead than clock skew explains shows an error.
+  static final long UNSEEN_LEAD_MAX = 2_000_000;
+
   private final Clock clock;
 
   /// Guards the fields below.
@@ -50,6 +54,9 @@ final class ClockSteps {
 
   /// The first reading of a deviation that is not confirmed yet, or null.
   private volatile @Nullable Reading suspect;
+
+  /// The highest time that had been used at that reading.
+  private long usedAtSuspect;
 
   /// The reading before each recent step that has not been corrected, oldest first.
   private final List<Reading> beforeSteps = new ArrayList<>();
@@ -107,16 +114,19 @@ final class ClockSteps {
       if (last == null) {
         watchedSince = previous.micros;
       }
-      boolean deviates =
-          isStep(previous, now)
-              || (usedMicros - now.micros > RecoveryWindow.CLOCK_STEP_MAX
-                  && !isKnown(now.micros, usedMicros));
+      usedAtSuspect = suspect == null ? usedMicros : usedAtSuspect;
+      // The clock catches up while a deviation is being confirmed.
+      long lead = Math.max(usedMicros - now.micros, usedAtSuspect - now.at(first));
+      boolean isBehind =
+          lead > (last == null ? UNSEEN_LEAD_MAX : RecoveryWindow.CLOCK_STEP_MAX)
+              && !isKnown(now.micros, usedMicros);
+      boolean deviates = isStep(previous, now) || isBehind;
       if (deviates && now.nanos - first.nanos < CONFIRMATION.toNanos()) {
         suspect = first;
         return;
       }
       if (deviates) {
-        onDeviation(previous, now, usedMicros);
+        onDeviation(previous, now, usedMicros, isBehind);
       }
       last = now;
       suspect = null;
@@ -133,7 +143,8 @@ final class ClockSteps {
     return Math.abs(now.micros - earlier.at(now));
   }
 
-  private void onDeviation(Reading previous, Reading now, long usedMicros) {
+  /// @param isBehind whether times have been used that the clock has not reached
+  private void onDeviation(Reading previous, Reading now, long usedMicros, boolean isBehind) {
     // The step may have happened directly after the previous reading.
     long from = now.at(previous);
     long to = Math.max(usedMicros, previous.at(now));
@@ -155,7 +166,7 @@ final class ClockSteps {
     if (isStep(previous, now)) {
       beforeSteps.add(previous);
     }
-    if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
+    if (isBehind || to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
       // If the clock has returned to a time that it had skipped, it has been wrong since that step.
       long start = startOfSkip(now.micros, from);
       // The same holds if it has returned to a time before the first reading, but then only the

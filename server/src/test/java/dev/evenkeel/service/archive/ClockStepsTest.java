@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.platform.environment.Clock;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests whether a process knows since when a clock that is set back has been wrong.
 class ClockStepsTest implements Clock {
@@ -55,6 +57,16 @@ class ClockStepsTest implements Clock {
       steps.onRecorded(gap());
     }
     assertThat(gap().gap().from()).isEqualTo(START + 260 * SECOND - Coverage.LEDGER_LOOKAHEAD);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,false", "3,true", "6,true"})
+  void commitsAheadOfAStartedProcessShowAnError(int leadSeconds, boolean isError) {
+    long used = START + leadSeconds * SECOND;
+    for (; elapsed <= 10 * SECOND; elapsed += SECOND) {
+      steps.observe(Math.max(used, wallMicros()));
+    }
+    assertThat(steps.isSettled()).isEqualTo(!isError);
   }
 
   @Test
