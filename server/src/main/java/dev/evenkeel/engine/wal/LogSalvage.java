@@ -15,10 +15,18 @@ public final class LogSalvage {
   /// The number of the batch that the next record must belong to, or 0 at the start of the log.
   private long nextBatch;
 
+  /// Whether the latest batch has a hole. That is damage only if another batch follows.
+  private boolean isTorn;
+
+  private long latestBatch;
+
   /// Receives the records in the order in which they were appended.
   public interface Visitor extends LogReplay {
     /// Called where records may be missing.
     void onGap() throws IOException;
+
+    /// Called if acknowledged records may be missing, which those of a torn last batch are not.
+    void onDamage();
   }
 
   private LogSalvage(Visitor visitor) {
@@ -39,6 +47,7 @@ public final class LogSalvage {
         throw e.getCause();
       } catch (IOException _) {
         visitor.onGap();
+        visitor.onDamage();
       }
     }
     List<SegmentRange.Bounds> ranges = directory.ranges();
@@ -46,6 +55,7 @@ public final class LogSalvage {
         || !LongStream.rangeClosed(ranges.getFirst().first(), ranges.getFirst().last())
             .allMatch(numbers::contains)) {
       visitor.onGap();
+      visitor.onDamage();
     }
   }
 
@@ -61,6 +71,11 @@ public final class LogSalvage {
       ByteBuffer window = reader.window();
       long batch = RecordFormat.batch(window, at);
       boolean isAfterGap = position != expected || (nextBatch != 0 && batch != nextBatch);
+      if ((isAfterGap && batch != nextBatch) || (isTorn && batch != latestBatch)) {
+        visitor.onDamage();
+      }
+      isTorn |= isAfterGap;
+      latestBatch = batch;
       boolean isLast = RecordFormat.isLast(window, at);
       position += RecordFormat.bytes(RecordFormat.length(window, at));
       position = isLast ? SegmentFormat.blocks(position) : position;

@@ -138,9 +138,13 @@ public final class StoppedReplicas implements LogSalvage.Visitor {
   /// A missing record may have replaced any unproven entry, so no later record proves one.
   @Override
   public void onGap() throws IOException {
-    isLogIntact = false;
     groups.keySet().forEach(votes::onGap);
     reportUnproven();
+  }
+
+  @Override
+  public void onDamage() {
+    isLogIntact = false;
   }
 
   private void reportUnproven() throws IOException {

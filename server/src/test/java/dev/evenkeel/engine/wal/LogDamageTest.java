@@ -116,6 +116,39 @@ class LogDamageTest {
     }
   }
 
+  private static final class Salvaged implements LogSalvage.Visitor {
+    private boolean hasGap;
+    private boolean isDamaged;
+
+    @Override
+    public void record(long group, byte kind, long ballot, long slot, ByteBuffer payload) {}
+
+    @Override
+    public void onGap() {
+      hasGap = true;
+    }
+
+    @Override
+    public void onDamage() {
+      isDamaged = true;
+    }
+  }
+
+  @Test
+  void salvageReportsAHoleAsDamageUnlessItIsInTheLastBatch() throws IOException {
+    SimulatedDisk disk = threeBatches(2).world().disk();
+    for (int batch = SegmentFormat.BLOCK_BYTES;
+        batch <= LAST_BATCH;
+        batch += SegmentFormat.BLOCK_BYTES) {
+      SimulatedDisk copy = disk.durableCopy();
+      zero(copy, batch, batch + RecordFormat.HEADER_BYTES);
+      Salvaged found = new Salvaged();
+      LogSalvage.read(copy, "log", found);
+      assertThat(found.hasGap).isTrue();
+      assertThat(found.isDamaged).as("hole at %d", batch).isEqualTo(batch < LAST_BATCH);
+    }
+  }
+
   /// The second half of a torn batch remains on disk. Then only the first half of another batch
   /// with the same layout is written at the same offset.
   @Test
