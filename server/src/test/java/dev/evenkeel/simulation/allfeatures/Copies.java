@@ -80,7 +80,11 @@ final class Copies {
     cluster.pending.add(() -> {
       ClientResponse backup = cluster.awaitJob("DescribeBackup", "{" + arn + "}", "\"CREATING\"");
       if (job.hasSucceeded(backup.body().contains("\"AVAILABLE\""), backup)) {
-        requireOverlap(reported(backup, "BackupCreationDateTime"), request);
+        // The request waits for the time that it has chosen, which the clocks may then skip.
+        long reported = time(backup, "BackupCreationDateTime");
+        if (!cluster.clock.hasSkipped(reported, request)) {
+          requireOverlap(cluster.clock.when(reported, all.now()), request);
+        }
         String copy = all.unique("restored");
         calls.okOr(
             "TableAlreadyExistsException",
@@ -434,9 +438,5 @@ final class Copies {
     Map<String, String> items = cluster.items(table);
     calls.okOr("ResourceNotFoundException", "DeleteTable", Calls.named(table));
     return items;
-  }
-
-  private Period reported(ClientResponse response, String member) {
-    return cluster.clock.when(time(response, member), all.now());
   }
 }
