@@ -149,6 +149,17 @@ class CheckerTest {
   }
 
   @Test
+  void clockErrorDuringDowntimeChangesNoTime() {
+    RegionClock unseen = new RegionClock(0);
+    unseen.set(10 * SECOND, HOUR);
+    unseen.set(20 * SECOND, 0);
+    unseen.noteDowntime(new Period(9 * SECOND, 26 * SECOND));
+
+    assertThat(unseen.when(24 * SECOND, 40 * SECOND))
+        .isEqualTo(new Period(23 * SECOND, 25 * SECOND));
+  }
+
+  @Test
   void regionsMustAgreeOnOneOfTheLastWrites() {
     write(east, "old", 1);
     write(west, "one", 10);

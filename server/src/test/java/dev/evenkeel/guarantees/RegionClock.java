@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /// What the clocks of a region have shown. The test knows this, because it sets them.
@@ -91,26 +92,35 @@ public final class RegionClock {
         shown(reported, now)
             .orElseThrow(
                 () -> Guarantee.EXACT.violation("no clock has shown the reported time", reported));
-    boolean isUnseen =
-        downtimes.stream()
-            .anyMatch(down ->
-                down.from() <= period.from() + TOLERANCE && period.to() - TOLERANCE <= down.to());
-    return isUnseen ? jumpOver(reported, Long.MAX_VALUE).orElse(period) : period;
+    return isUnseen(period)
+        ? jumpOver(reported, step -> !isUnseen(new Period(step, untilNextStep(step, now))))
+            .orElse(period)
+        : period;
+  }
+
+  private boolean isUnseen(Period period) {
+    return downtimes.stream()
+        .anyMatch(down ->
+            down.from() <= period.from() + TOLERANCE && period.to() - TOLERANCE <= down.to());
+  }
+
+  private long untilNextStep(long step, long now) {
+    return Objects.requireNonNullElse(offsets.higherKey(step), now);
   }
 
   /// Like [#when], for a time that trails the clocks by up to `lag`. Just after a jump forward, no
   /// clock has shown that time, and it stands for the moment of the jump.
   public Period whenTrailing(long reported, long lag, long now) {
     return shown(reported, now).isEmpty()
-        ? jumpOver(reported, lag).orElseGet(() -> when(reported, now))
+        ? jumpOver(reported, step -> shownAt(step) - reported <= lag)
+            .orElseGet(() -> when(reported, now))
         : when(reported, now);
   }
 
-  /// Returns the moment of the first jump that has skipped a time, and has ended at most `lag`
-  /// later.
-  private Optional<Period> jumpOver(long shown, long lag) {
+  /// Returns the moment of the first selected jump that has skipped a time.
+  private Optional<Period> jumpOver(long shown, LongPredicate isSelected) {
     return steps()
-        .filter(step -> shownAt(step) - shown <= lag && hasSkipped(shown, new Period(step, step)))
+        .filter(step -> isSelected.test(step) && hasSkipped(shown, new Period(step, step)))
         .mapToObj(step -> new Period(step - TOLERANCE, step + TOLERANCE))
         .findFirst();
   }
@@ -119,7 +129,7 @@ public final class RegionClock {
     long from = Period.NEVER;
     long to = 0;
     for (Map.Entry<Long, Long> step : offsets.entrySet()) {
-      long end = Objects.requireNonNullElse(offsets.higherKey(step.getKey()), now);
+      long end = untilNextStep(step.getKey(), now);
       long time = reported - step.getValue();
       if (time + TOLERANCE >= step.getKey()) {
         to = Math.min(time, end) + TOLERANCE;
