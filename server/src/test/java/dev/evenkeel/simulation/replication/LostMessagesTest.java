@@ -78,6 +78,10 @@ class LostMessagesTest {
   }
 
   private void assertReplicaReturnsAfterLosing(Class<? extends NodeMessage> kind) {
+    // A node that has deleted its replica rejects one that starts at the first slot. After a move,
+    // new replicas start later.
+    move(follower());
+    leftOver.await();
     ZonedNode member = follower();
     region.whenReceived(losing(kind::isInstance));
     deleteReplica(member);
