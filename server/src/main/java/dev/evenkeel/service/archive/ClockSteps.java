@@ -169,9 +169,7 @@ final class ClockSteps {
     if (isBehind || to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
       // If the clock has returned to a time that it had skipped, it has been wrong since that step.
       long start = startOfSkip(now.micros, from);
-      // The same holds if it has returned to a time before the first reading, but then only the
-      // logs
-      // show the step.
+      // If it has returned to a time before the first reading, only the logs can show such a step.
       add(start, to, start < from || (isStep(previous, now) && watchedSince <= from));
     } else if (isStep(previous, now)) {
       onSkipped(previous.micros, now.micros);
