@@ -59,7 +59,7 @@ final class RegionRestore {
             all, lost.name(), all.random.nextBoolean() ? 1 : 3, lost.bucket, Feature.NEWEST);
     all.clusters.set(all.clusters.indexOf(lost), restored);
     if (all.advancedMicros() != advanced) {
-      restored.setClock(all.advancedMicros());
+      restored.advanceClock(all.advancedMicros());
     }
 
     long at =
