@@ -79,7 +79,6 @@ public final class RegionHistory {
     }
 
     ItemFields encode() {
-
       ItemFields item =
           new ItemFields()
               .putList("runs", runs, Run::encode)

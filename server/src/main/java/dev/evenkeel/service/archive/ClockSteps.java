@@ -25,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 /// | Steady | `last` | A reading deviates | Suspect |
 /// | Suspect | `suspect` | The deviation ends within two seconds | The previous state |
 /// | Suspect | `suspect` | It lasts; the step becomes a skipped period or a gap | Stepped |
-/// | Stepped | `beforeSteps` | An opposite step; all times in between become a gap | Steady |
-/// | Stepped | `beforeSteps` | A day passes | Steady |
-/// | Any | | The process leads no group; it remembers a step | Idle |
+/// | Stepped | `beforeSteps` | A step corrects one of them; all times since then become a gap |
+// Steady, or Stepped if earlier ones remain |
+
+/// | Stepped | `beforeSteps` | A day passes after the last step | Steady | | Any | | The process
+/// leads no group; it remembers a step | Idle |
 ///
 /// No watermark advances while a deviation is suspect or a gap is unrecorded.
 final class ClockSteps {
@@ -52,11 +54,8 @@ final class ClockSteps {
   /// The first reading since the process was idle. It knows nothing of earlier steps.
   private long watchedSince;
 
-  /// The first reading of a deviation that is not confirmed yet, or null.
-  private volatile @Nullable Reading suspect;
-
-  /// The highest time that had been used at that reading.
-  private long usedAtSuspect;
+  /// The start of a deviation that is not confirmed yet, or null.
+  private volatile @Nullable Observation suspect;
 
   /// The reading before each recent step that has not been corrected, oldest first.
   private final List<Reading> beforeSteps = new ArrayList<>();
@@ -70,7 +69,11 @@ final class ClockSteps {
   /// @param isStartKnown false if only commit times show the step
   record Unrecorded(Gap gap, boolean isStartKnown) {}
 
+  /// @param usedMicros the highest time that had been used at the reading
+  private record Observation(Reading reading, long usedMicros) {}
+
   /// @param nanos on the monotonic clock
+
   private record Reading(long micros, long nanos) {
     /// Returns what the clock would show at another reading without any step.
     long at(Reading other) {
@@ -109,20 +112,22 @@ final class ClockSteps {
     lock.lock();
     try {
       Reading now = read();
-      Reading first = Objects.requireNonNullElse(suspect, now);
+      Observation start = Objects.requireNonNullElse(suspect, new Observation(now, usedMicros));
+      Reading first = start.reading;
+
       Reading previous = last != null ? last : new Reading(now.at(first), first.nanos);
       if (last == null) {
         watchedSince = previous.micros;
       }
-      usedAtSuspect = suspect == null ? usedMicros : usedAtSuspect;
+
       // The clock catches up while a deviation is being confirmed.
-      long lead = Math.max(usedMicros - now.micros, usedAtSuspect - now.at(first));
+      long lead = Math.max(usedMicros - now.micros, start.usedMicros - now.at(first));
       boolean isBehind =
           lead > (last == null ? UNSEEN_LEAD_MAX : RecoveryWindow.CLOCK_STEP_MAX)
               && !isKnown(now.micros, usedMicros);
       boolean deviates = isStep(previous, now) || isBehind;
       if (deviates && now.nanos - first.nanos < CONFIRMATION.toNanos()) {
-        suspect = first;
+        suspect = start;
         return;
       }
       if (deviates) {
@@ -158,7 +163,7 @@ final class ClockSteps {
       // The step corrects an earlier one, so the clock was wrong in between.
       add(
           Math.min(from, origin.micros),
-          Math.max(to, Objects.requireNonNull(suspect).micros),
+          Math.max(to, Objects.requireNonNull(suspect).reading.micros),
           true);
       beforeSteps.subList(beforeSteps.indexOf(origin), beforeSteps.size()).clear();
       return;
