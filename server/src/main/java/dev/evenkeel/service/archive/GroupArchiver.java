@@ -132,6 +132,11 @@ final class GroupArchiver {
         snapshotReason = SnapshotReason.NONE;
         resume(leader, requirement);
         knownRequest = snapshotsRequested();
+        // The former leader may still have owed a snapshot, and an ID from the future cannot tell.
+        if (position.get().snapshotId() > Math.max(context.time().wallMicros(), knownRequest)) {
+          knownRequest = 0;
+        }
+
         isSoleArchiver = true;
       }
       if (requirement.isDeleting() && !hasEnd && !leader.state().isSplit()) {
