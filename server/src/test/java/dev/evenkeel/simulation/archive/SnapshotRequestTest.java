@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.control.Administration;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Silence.class)
 @Tag("extended")
@@ -17,8 +20,9 @@ class SnapshotRequestTest {
   private final RecoverableRegion region = new RecoverableRegion(1);
   private final Calls calls = region.calls;
 
-  @Test
-  void snapshotFromAClockThatWasAheadFulfilsNoLaterRequest() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void snapshotFromAClockThatWasAheadFulfilsNoLaterRequest(boolean restarts) {
     region.put(20);
     calls.region.clockError(RecoverableRegion.HOUR_MICROS);
     calls.sleep(4 * SECOND);
@@ -28,7 +32,12 @@ class SnapshotRequestTest {
     calls.sleep(20 * SECOND);
     List<String> before = region.archive.names("/snapshots/");
 
-    requestSnapshots();
+    long request = calls.ok("SnapshotArchive", "{}").integer("request");
+    if (restarts) {
+      calls.region.nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, SECOND));
+    }
+    calls.until(
+        "DescribeArchive", "{}", each -> each.isOk() && each.integer("snapshotsUpTo") >= request);
 
     assertNewSnapshots(3, before);
   }
