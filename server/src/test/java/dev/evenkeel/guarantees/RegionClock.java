@@ -204,6 +204,13 @@ public final class RegionClock {
     return steps().anyMatch(step -> Math.abs(shownAt(step - 1) - shown) <= 10 * TOLERANCE);
   }
 
+  /// Whether the clocks were never set back, and all nodes had followed every step by that time.
+  public boolean isAfterOnlyForwardSteps(long shown) {
+    return steps()
+        .allMatch(
+            step -> shownAt(step - 1) <= shownAt(step) && shownAt(step) + 5 * TOLERANCE < shown);
+  }
+
   public boolean hasStepIn(Period period) {
     return steps().anyMatch(step -> period.from() <= step && step <= period.to());
   }

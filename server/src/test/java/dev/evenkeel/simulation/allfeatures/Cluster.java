@@ -274,7 +274,9 @@ final class Cluster {
   /// Returns the time before which a copy must have every write, if it reports the given time.
   long completeBefore(long reportedMicros, String table) {
     deployment.count(Exemption.LOSS_AFTER_CLOCK_STEP);
-    if (!hadClockStep() || reportedMicros < clock.shownAt(firstClockStep - 1)) {
+    if (!hadClockStep()
+        || reportedMicros < clock.shownAt(firstClockStep - 1)
+        || clock.isAfterOnlyForwardSteps(reportedMicros)) {
       // A reported time trails the clock, so it can be from before the run began.
       return reportedMicros < clock.shownAt(0)
           ? 0

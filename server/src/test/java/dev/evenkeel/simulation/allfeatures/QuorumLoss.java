@@ -66,7 +66,10 @@ final class QuorumLoss {
     @Nullable Long reported = plan.effects().completeMicros().get(name);
     long complete =
         reported == null ? stopped : Math.min(stopped, cluster.completeBefore(reported, name));
-    cluster.requireRecent(complete, stopped, name);
+    // After a clock step, `complete` can be long before the time that the plan reports.
+    long age = reported == null ? 0 : cluster.clock.shownAt(stopped) - reported;
+    cluster.requireRecent(Math.max(complete, stopped - age), stopped, name);
+
     ReplicaView before = cluster.table(name).view;
     Map<String, String> items = cluster.items(name);
     List<Long> partial = plan.effects().partialMillis();
