@@ -131,12 +131,10 @@ final class GroupArchiver {
         // gap that does not exist.
         snapshotReason = SnapshotReason.NONE;
         resume(leader, requirement);
-        knownRequest = snapshotsRequested();
         // The former leader may still have owed a snapshot, and an ID from the future cannot tell.
-        if (position.get().snapshotId() > Math.max(context.time().wallMicros(), knownRequest)) {
-          knownRequest = 0;
-        }
-
+        long request = snapshotsRequested();
+        long idMax = Math.max(context.time().wallMicros(), request);
+        knownRequest = position.get().snapshotId() <= idMax ? request : 0;
         isSoleArchiver = true;
       }
       if (requirement.isDeleting() && !hasEnd && !leader.state().isSplit()) {
