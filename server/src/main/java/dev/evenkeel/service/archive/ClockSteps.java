@@ -25,11 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// | Steady | `last` | A reading deviates | Suspect |
 /// | Suspect | `suspect` | The deviation ends within two seconds | The previous state |
 /// | Suspect | `suspect` | It lasts; the step becomes a skipped period or a gap | Stepped |
-/// | Stepped | `beforeSteps` | A step corrects one of them; all times since then become a gap |
-// Steady, or Stepped if earlier ones remain |
-
-/// | Stepped | `beforeSteps` | A day passes after the last step | Steady | | Any | | The process
-/// leads no group; it remembers a step | Idle |
+/// | Stepped | `beforeSteps` | A step corrects one; the times since become a gap | As before it |
+/// | Stepped | `beforeSteps` | A day passes after the last step | Steady |
+/// | Any | | The process leads no group; it remembers a step | Idle |
 ///
 /// No watermark advances while a deviation is suspect or a gap is unrecorded.
 final class ClockSteps {
@@ -73,7 +71,6 @@ final class ClockSteps {
   private record Observation(Reading reading, long usedMicros) {}
 
   /// @param nanos on the monotonic clock
-
   private record Reading(long micros, long nanos) {
     /// Returns what the clock would show at another reading without any step.
     long at(Reading other) {
@@ -114,7 +111,6 @@ final class ClockSteps {
       Reading now = read();
       Observation start = Objects.requireNonNullElse(suspect, new Observation(now, usedMicros));
       Reading first = start.reading;
-
       Reading previous = last != null ? last : new Reading(now.at(first), first.nanos);
       if (last == null) {
         watchedSince = previous.micros;
